@@ -47,7 +47,7 @@ final class ActiveProblemJson {
             case Remedy.Drain drain -> {
                 ApiJson body = started()
                         .put("cdn", drain.cdn())
-                        .putIfPresent("names", Optional.of(drain.names()).filter(names -> !names.isEmpty()))
+                        .put("names", InterventionJson.orAll(drain.names()))
                         .putIfPresent("regions", Optional.of(drain.regions()).filter(regions -> !regions.isEmpty()));
                 if (!drain.overriddenRule().isEmpty()) {
                     body.put("overrideRules", List.of(drain.overriddenRule()));

@@ -26,6 +26,12 @@ class ActiveProblemJsonTest {
     }
 
     @Test
+    void a_drain_of_all_names_has_the_field_that_the_contract_requires() {
+        assertThat(body(new Remedy.Drain(EDGE, List.of(), List.of(), "", "")).getJsonArray("names"))
+                .containsExactly("*");
+    }
+
+    @Test
     void a_pin_leaves_out_other_regions() {
         assertThat(body(new Remedy.Pin(WWW, EDGE, Optional.of(EU), "")).getString("region"))
                 .isEqualTo("eu");
