@@ -5,21 +5,17 @@ import dev.trimtab.controller.cluster.EvidenceStore;
 import dev.trimtab.core.name.SteeredName;
 import dev.trimtab.core.status.NameView;
 import dev.trimtab.core.status.RoundView;
-import dev.trimtab.operations.status.ActiveProblems;
-import dev.trimtab.operations.status.SteeringObstacles;
 import dev.trimtab.store.Decisions;
 import io.vertx.core.Handler;
-import io.vertx.core.json.JsonArray;
+import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Route;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
@@ -42,7 +38,7 @@ final class ApiOperations {
     private final GivenAnswers given;
     private final Map<String, Consumer<Route>> functions = new TreeMap<>();
 
-    ApiOperations(ApiPorts ports, Access access, EnrolRoutes enrolments, GivenAnswers given) {
+    ApiOperations(Vertx vertx, ApiPorts ports, Access access, EnrolRoutes enrolments, GivenAnswers given) {
         this.ports = ports;
         this.interventions = new InterventionRoutes(ports);
         this.events = new EventRoutes(ports.journal());
@@ -51,7 +47,7 @@ final class ApiOperations {
         this.weights = new WeightRoutes(ports, configs);
         this.enrolments = enrolments;
         this.given = given;
-        reads(access);
+        reads(vertx, access);
         writes();
     }
 
@@ -76,49 +72,12 @@ final class ApiOperations {
                 .accept(router.route(operation.method(), operation.route())));
     }
 
-    private void reads(Access access) {
+    private void reads(Vertx vertx, Access access) {
         answer("stream", events::stream);
         answer("reportStream", new ReportRoutes(ports)::stream);
-        answer("overview", request -> {
-            RoundView view = ports.round();
-            names(
-                    request,
-                    view,
-                    List.copyOf(view.names().values()),
-                    "names",
-                    () -> StatusJson.withConnections(
-                            StatusJson.overview(
-                                            view,
-                                            ports.journal()
-                                                    .foreignWrites(ports.clock().instant()),
-                                            ports.store().get(),
-                                            access.troubles(),
-                                            ports.evidence().samples().get(),
-                                            ports.clock().instant())
-                                    .put("cannotSteer", cannotSteer(view)),
-                            ports.metrics().reportsRefused(),
-                            ports.vantageInfo()));
-        });
-        answer("names", request -> {
-            RoundView round = ports.round();
-            TreeMap<SteeredName, NameView> selected = new TreeMap<>(round.names());
-            selected.values().removeIf(NameFilter.of(request).negate());
-            ListPage.Part<NameView> part = ListPage.of(request)
-                    .of(
-                            List.copyOf(selected.values()),
-                            view -> view.spec().name().value(),
-                            Comparator.naturalOrder());
-            names(
-                    request,
-                    round,
-                    part.items(),
-                    "items",
-                    () -> part.head()
-                            .put(
-                                    "sentence",
-                                    ActiveProblems.summary(
-                                            round.with(selected), ports.clock().instant())));
-        });
+        OverviewRoutes overview = new OverviewRoutes(vertx, ports, access);
+        answer("overview", overview::overview);
+        answer("names", overview::names);
         answer(
                 "name",
                 name((round, view) -> NameJson.full(
@@ -192,7 +151,7 @@ final class ApiOperations {
                 "drillReport",
                 request -> ApiExchange.page(request, DrillReports.page(drills.run(parameter(request, "id")), ports)));
         for (InterventionRoutes.Kind kind : InterventionRoutes.Kind.values()) {
-            blocking(
+            answer(
                     kind.word() + "s",
                     request -> ApiExchange.json(
                             request,
@@ -205,7 +164,7 @@ final class ApiOperations {
                                                     request.request().getParam("state")),
                                             RequestBody.steered(request),
                                             cdn(request)))));
-            blocking(kind.word(), request -> {
+            answer(kind.word(), request -> {
                 JsonObject shown = interventions.one(kind, parameter(request, "id"));
                 ApiExchange.tagged(request, InterventionRoutes.tag(shown), shown);
             });
@@ -391,47 +350,8 @@ final class ApiOperations {
         return new ApiJson().put("items", items).json();
     }
 
-    /** The reasons why nothing can be steered, for {@code trimtab status --check}. */
-    private JsonArray cannotSteer(RoundView view) {
-        JsonArray sentences = new JsonArray();
-        if (!ports.metrics().configurationAccepted()) {
-            sentences.add("The newest configuration was rejected; the previous one stays in force.");
-        }
-        if (ActiveProblems.stopped(view, ports.clock().instant())) {
-            sentences.add("The control loop does not run; its last round was at " + view.at() + ".");
-        }
-        SteeringObstacles.of(view).forEach(sentences::add);
-        return sentences;
-    }
-
     private Handler<RoutingContext> view(Function<RoutingContext, Function<RoundView, JsonObject>> render) {
         return request -> ApiExchange.json(request, 200, render.apply(request).apply(ports.round()));
-    }
-
-    /** Answers with a head and a brief entry for each of these names. */
-    private void names(
-            RoutingContext request, RoundView round, List<NameView> names, String list, Supplier<JsonObject> head) {
-        // Finding the problems of thousands of names takes too long for an event loop.
-        request.vertx()
-                .<Runnable>executeBlocking(
-                        () -> {
-                            JsonObject found = head.get();
-                            TreeMap<SteeredName, NameView> listed = new TreeMap<>();
-                            names.forEach(name -> listed.put(name.spec().name(), name));
-                            SortedMap<SteeredName, Integer> errorsBp = ActiveProblems.errorsBp(
-                                    round.with(listed), ports.clock().instant());
-                            return () -> StreamedList.send(
-                                    request,
-                                    found,
-                                    list,
-                                    names.stream()
-                                            .map(name -> NameJson.brief(name, errorsBp)
-                                                    .json())
-                                            .iterator());
-                        },
-                        false)
-                .onSuccess(Runnable::run)
-                .onFailure(request::fail);
     }
 
     private Handler<RoutingContext> name(BiFunction<RoundView, NameView, JsonObject> render) {

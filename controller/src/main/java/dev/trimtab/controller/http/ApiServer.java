@@ -54,7 +54,7 @@ public final class ApiServer implements AutoCloseable {
         this.access = new Access(settings, ports, contract);
         this.enrolments = new EnrolRoutes(ports);
         this.given = new GivenAnswers(ports.clock());
-        this.operations = new ApiOperations(ports, access, enrolments, given);
+        this.operations = new ApiOperations(vertx, ports, access, enrolments, given);
         this.leader = new LeaderProxy(vertx, ports, access);
     }
 
@@ -128,7 +128,7 @@ public final class ApiServer implements AutoCloseable {
         router.route("/v1/*").handler(ApiExchange.guarded(this::begin));
         operations.serve(router, contract(ApiContract.Operation::streams));
         router.route("/v1/*").handler(TimeoutHandler.create(REQUEST_MILLIS_MAX, 408));
-        router.get(LeaderProxy.PATH).handler(leader::answer);
+        leader.serve(router, contract(operation -> operation.reads() && !operation.streams()));
         operations.serve(router, contract(operation -> operation.reads() && !operation.streams()));
         // Configurations need a larger size limit than other requests.
         router.post("/v1/config/revisions").handler(BodyHandler.create(false).setBodyLimit(ConfigRoutes.BYTES_MAX));

@@ -1,6 +1,7 @@
 package dev.trimtab.controller.http;
 
 import dev.trimtab.controller.cluster.PeerControllers;
+import dev.trimtab.core.status.RoundView;
 import dev.trimtab.link.PinnedKey;
 import dev.trimtab.operations.status.ActiveProblems;
 import io.vertx.core.Future;
@@ -9,29 +10,39 @@ import io.vertx.core.http.HttpClient;
 import io.vertx.core.http.HttpClientOptions;
 import io.vertx.core.http.HttpClientRequest;
 import io.vertx.core.http.HttpClientResponse;
-import io.vertx.core.http.HttpResponseExpectation;
+import io.vertx.core.http.PoolOptions;
 import io.vertx.core.http.RequestOptions;
 import io.vertx.core.net.TrustOptions;
+import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
-import java.util.Objects;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Gets the overview from the leader for a client that prefers it: only the leader knows how writes went, and behind a load
+ * Passes reading requests on to the leader for a client that prefers it: only the leader knows how writes went, and behind a load
  * balancer the client cannot choose. The leader checks the client's token, too.
  */
 final class LeaderProxy implements AutoCloseable {
-    static final String PATH = "/v1/overview";
+    /** After this time without an answer from a leader, the next request tries it again. One page makes several requests. */
+    static final Duration RETRY_AFTER = Duration.ofSeconds(5);
 
-    private static final int WAIT_MILLIS = 3_000;
+    private static final int WAIT_MILLIS = 2_000;
+    private static final List<String> ANSWER_HEADERS = List.of("Content-Type", "Cache-Control", "ETag");
     private static final Logger LOG = LoggerFactory.getLogger(LeaderProxy.class);
 
     private final ApiPorts ports;
     private final Access access;
     private final HttpClient client;
+    private volatile Optional<Silence> silence = Optional.empty();
+
+    /** A leader gave no answer. */
+    private record Silence(PeerControllers.Api leader, Instant at) {}
 
     LeaderProxy(Vertx vertx, ApiPorts ports, Access access) {
         this.ports = ports;
@@ -39,35 +50,64 @@ final class LeaderProxy implements AutoCloseable {
         // The leader's certificate need not contain its address, so it is recognised by the key that it has announced.
         PinnedKey leaderKey = new PinnedKey(() ->
                 ports.peers().leader().get().flatMap(PeerControllers.Api::pin).orElse(""));
-        this.client = vertx.createHttpClient(new HttpClientOptions()
-                .setKeepAlive(false)
-                .setConnectTimeout(WAIT_MILLIS)
-                .setVerifyHost(false)
-                .setTrustOptions(TrustOptions.wrap(leaderKey)));
+        this.client = vertx.createHttpClient(
+                new HttpClientOptions()
+                        .setKeepAlive(false)
+                        .setConnectTimeout(WAIT_MILLIS)
+                        .setVerifyHost(false)
+                        .setTrustOptions(TrustOptions.wrap(leaderKey)),
+                // Requests that wait for events must not make the others queue.
+                new PoolOptions().setHttp1MaxSize(2 * EventRoutes.STREAMS_MAX));
     }
 
-    /** Answers with the leader's overview, or leaves the request to this controller. */
-    void answer(RoutingContext request) {
-        Optional<PeerControllers.Api> leader = ports.peers().leader().get();
-        if (!"leader".equals(request.request().getHeader("Prefer")) || leader.isEmpty() || !healthyFollower()) {
+    /** Must be called before the operations get their own functions. */
+    void serve(Router router, Stream<ApiContract.Operation> reads) {
+        reads.forEach(operation -> router.get(operation.route()).handler(request -> answer(operation, request)));
+    }
+
+    /** Sends the leader's answer, or leaves the request to this controller. */
+    private void answer(ApiContract.Operation operation, RoutingContext request) {
+        Optional<PeerControllers.Api> leader = "leader".equals(request.request().getHeader("Prefer"))
+                ? ports.peers().leader().get().filter(api -> !silent(api))
+                : Optional.empty();
+        boolean leads = ports.view().get().flatMap(RoundView::lease).isPresent();
+        if (leader.isEmpty() || leads || (operation.id().equals("overview") && !healthyFollower())) {
             request.next();
             return;
         }
-        String authorization = Objects.requireNonNull(request.request().getHeader("Authorization"), "checked before");
-        ask(leader.get(), authorization)
-                .onSuccess(overview -> request.response()
-                        .putHeader("Content-Type", "application/json")
-                        .putHeader("Cache-Control", "no-store")
-                        .putHeader("Preference-Applied", "leader")
-                        .send(overview)
-                        .onFailure(request::fail))
-                .onFailure(failed -> {
-                    LOG.warn(
-                            "The leader at {} gave no overview, so this controller gives its own: {}",
-                            leader.get().address(),
-                            failed.toString());
-                    request.next();
-                });
+        ask(leader.get(), request).onSuccess(answer -> pass(answer, request)).onFailure(failed -> {
+            silence = Optional.of(new Silence(leader.get(), ports.clock().instant()));
+            LOG.warn(
+                    "The leader at {} did not answer, so this controller answers itself for {} s: {}",
+                    leader.get().address(),
+                    RETRY_AFTER.toSeconds(),
+                    failed.toString());
+            request.next();
+        });
+    }
+
+    private static void pass(HttpClientResponse answer, RoutingContext request) {
+        if (answer.statusCode() != 200 && answer.statusCode() != 304) {
+            // An earlier version may not know the operation, a parameter or the token. Its refusal costs no time.
+            request.next();
+            return;
+        }
+        for (String header : ANSWER_HEADERS) {
+            Optional.ofNullable(answer.getHeader(header))
+                    .ifPresent(value -> request.response().putHeader(header, value));
+        }
+        request.response().setStatusCode(answer.statusCode()).putHeader("Preference-Applied", "leader");
+        (answer.statusCode() == 304
+                        ? request.response().end()
+                        : request.response().send(answer))
+                .onFailure(request::fail);
+    }
+
+    private boolean silent(PeerControllers.Api leader) {
+        Instant now = ports.clock().instant();
+        return silence.filter(last ->
+                        last.leader.equals(leader) && !now.isBefore(last.at) && now.isBefore(last.at.plus(RETRY_AFTER)))
+                .isPresent();
     }
 
     /** The leader does not know the problems of this controller. */
@@ -81,17 +121,22 @@ final class LeaderProxy implements AutoCloseable {
                         .isPresent();
     }
 
-    private Future<HttpClientResponse> ask(PeerControllers.Api leader, String authorization) {
-        return client.request(new RequestOptions()
-                        .setHost(leader.address().getAddress().getHostAddress())
-                        .setPort(leader.address().getPort())
-                        .setSsl(leader.pin().isPresent())
-                        .setURI(PATH)
-                        .setIdleTimeout(WAIT_MILLIS)
-                        .putHeader("Authorization", authorization))
-                .compose(HttpClientRequest::send)
-                .expecting(HttpResponseExpectation.SC_OK)
-                .timeout(WAIT_MILLIS, TimeUnit.MILLISECONDS);
+    private Future<HttpClientResponse> ask(PeerControllers.Api leader, RoutingContext request) {
+        long waitMillis = WAIT_MILLIS
+                + RequestBody.duration(request.request().getParam("wait", ""))
+                        .orElse(Duration.ZERO)
+                        .toMillis();
+        String query = request.request().query();
+        RequestOptions options = new RequestOptions()
+                .setHost(leader.address().getAddress().getHostAddress())
+                .setPort(leader.address().getPort())
+                .setSsl(leader.pin().isPresent())
+                .setURI(request.normalizedPath() + (query == null ? "" : "?" + query))
+                .setIdleTimeout(waitMillis);
+        for (String header : List.of("Authorization", "If-None-Match")) {
+            request.request().headers().getAll(header).forEach(value -> options.addHeader(header, value));
+        }
+        return client.request(options).compose(HttpClientRequest::send).timeout(waitMillis, TimeUnit.MILLISECONDS);
     }
 
     @Override

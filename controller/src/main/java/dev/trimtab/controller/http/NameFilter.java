@@ -13,16 +13,27 @@ import java.util.function.Predicate;
  *
  * @param cdn empty for every CDN
  * @param state empty for every state
+ * @param search a part of the name or of one of its hosts, in lower case
  */
-record NameFilter(Optional<String> cdn, Optional<Verdict.State> state) implements Predicate<NameView> {
+record NameFilter(Optional<String> cdn, Optional<Verdict.State> state, String search) implements Predicate<NameView> {
     static NameFilter of(RoutingContext request) {
         Optional<Verdict.State> state = Optional.ofNullable(request.request().getParam("state"))
                 .map(word -> Verdict.State.valueOf(word.toUpperCase(Locale.ROOT)));
-        return new NameFilter(Optional.ofNullable(request.request().getParam("cdn")), state);
+        return new NameFilter(
+                Optional.ofNullable(request.request().getParam("cdn")),
+                state,
+                request.request().getParam("search", "").strip().toLowerCase(Locale.ROOT));
     }
 
     @Override
     public boolean test(NameView view) {
+        return (view.spec().name().value().contains(search)
+                        || view.spec().hosts().stream()
+                                .anyMatch(host -> host.toString().contains(search)))
+                && hasTarget(view);
+    }
+
+    private boolean hasTarget(NameView view) {
         return (cdn.isEmpty() && state.isEmpty())
                 || view.spec().targets().stream()
                         .map(target -> target.cdn())

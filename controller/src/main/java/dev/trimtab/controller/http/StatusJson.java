@@ -49,7 +49,15 @@ final class StatusJson {
             List<String> troubles,
             Map<TargetId, List<TargetSample>> samples,
             Instant now) {
-        StatusSummary summary = StatusSummary.of(view, foreignWrites, store, troubles, now);
+        return overview(view, StatusSummary.of(view, foreignWrites, store, troubles, now), store, samples, now);
+    }
+
+    static JsonObject overview(
+            RoundView view,
+            StatusSummary summary,
+            StoreState store,
+            Map<TargetId, List<TargetSample>> samples,
+            Instant now) {
         return new ApiJson()
                 .put("asOf", view.at())
                 .put("stale", ActiveProblems.stopped(view, now))
@@ -67,6 +75,8 @@ final class StatusJson {
                 .put("levers", view.testWrites().entrySet().stream().map(StatusJson::testWrites))
                 .put("providers", view.spec().providers().entrySet().stream().map(one -> provider(view, one)))
                 .put("orphans", view.orphans())
+                .put("namesInAll", view.names().size())
+                .put("cdns", view.spec().cdns().keySet())
                 .json();
     }
 

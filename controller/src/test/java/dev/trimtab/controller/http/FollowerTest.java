@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.trimtab.controller.cluster.PeerControllers;
 import dev.trimtab.controller.gateway.TestAuthority;
+import dev.trimtab.core.event.Event;
 import dev.trimtab.link.EnrolToken;
 import dev.trimtab.link.TlsFiles;
 import io.vertx.core.json.JsonObject;
@@ -12,6 +13,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -20,6 +22,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -117,6 +122,62 @@ class FollowerTest {
                     new PeerControllers.Api((InetSocketAddress) silent.getLocalSocketAddress(), Optional.empty())));
 
             assertThat(leaderAnswers("leader")).isFalse();
+        }
+    }
+
+    @Test
+    void it_passes_every_read_on_with_its_query() throws Exception {
+        leader.journal.accept(Event.of(Event.Type.CONFIG_LOADED, Rounds.NOW, "seen by the leader"));
+        follower.troubles.set(List.of("the new configuration was rejected"));
+
+        assertThat(get("/v1/events?type=config.*", "leader").body()).contains("seen by the leader");
+        assertThat(get("/v1/events?type=drain.*", "leader").body()).doesNotContain("seen by the leader");
+        String name = "/v1/names/www.steer.example.com";
+        for (String path : List.of(
+                "/v1/names?search=w%20w", name, name + "/health", name + "/evidence", "/v1/drill-runs", "/v1/drains")) {
+            HttpResponse<String> answer = get(path, "leader");
+            assertThat(answer.headers().firstValue("Preference-Applied"))
+                    .as(path)
+                    .contains("leader");
+            assertThat(new JsonObject(answer.body()).fieldNames()).isNotEmpty();
+        }
+        assertThat(get(name + "/weights", "leader").headers().firstValue("ETag"))
+                .isPresent();
+    }
+
+    @Test
+    void it_answers_itself_what_the_leader_does_not_know_and_goes_on_asking() throws Exception {
+        leader.view.set(Optional.of(Rounds.westIsOut().with(new TreeMap<>())));
+
+        HttpResponse<String> own = get("/v1/names/www.steer.example.com", "leader");
+
+        assertThat(own.statusCode()).isEqualTo(200);
+        assertThat(own.headers().firstValue("Preference-Applied")).isEmpty();
+        assertThat(leaderAnswers("leader")).isTrue();
+    }
+
+    @Test
+    void after_a_failure_it_leaves_the_leader_alone_for_a_while() throws Exception {
+        AtomicInteger calls = new AtomicInteger();
+        try (ServerSocket broken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            Thread.startVirtualThread(new FutureTask<>(() -> {
+                while (!broken.isClosed()) {
+                    Socket accepted = broken.accept();
+                    calls.incrementAndGet();
+                    accepted.close();
+                }
+                return true;
+            }));
+            follower.leader.set(Optional.of(
+                    new PeerControllers.Api((InetSocketAddress) broken.getLocalSocketAddress(), Optional.empty())));
+
+            assertThat(leaderAnswers("leader")).isFalse();
+            assertThat(get("/v1/names", "leader").statusCode()).isEqualTo(200);
+            assertThat(calls).hasValue(1);
+
+            follower.now.updateAndGet(now -> now.plus(LeaderProxy.RETRY_AFTER));
+            assertThat(leaderAnswers("leader")).isFalse();
+            assertThat(calls).hasValue(2);
         }
     }
 

@@ -93,8 +93,14 @@ public final class ActiveProblems {
 
     /** What the users of the names in a round get now, for the beginning of a list of names. */
     public static String summary(RoundView round, Instant now) {
-        SortedMap<SteeredName, Integer> errorsBp = errorsBp(round, now);
-        TreeSet<SteeredName> failing = new TreeSet<>(errorsBp.keySet());
+        return summary(round, errorsBp(round, now), now);
+    }
+
+    /** @param known the result of {@link #errorsBp} for these names, and perhaps for others */
+    public static String summary(RoundView round, SortedMap<SteeredName, Integer> known, Instant now) {
+        TreeMap<SteeredName, Integer> errorsBp = new TreeMap<>(known);
+        errorsBp.keySet().retainAll(round.names().keySet());
+        TreeSet<SteeredName> failing = new TreeSet<>(errorsBp.navigableKeySet());
         failing.removeIf(name -> errorsBp.getOrDefault(name, 0) == 0);
         int unknown = round.names().size() - errorsBp.size();
         String names = names(round.names().size());
@@ -104,7 +110,10 @@ public final class ActiveProblems {
                     "failing", failing.size(), "names", names, "first", Phrases.names(failing)));
         }
         if (unknown > 0) {
-            String reason = withoutKnowledge(round, now).getFirst().what();
+            String reason = withoutKnowledge(round, now).stream()
+                    .findFirst()
+                    .map(ActiveProblem::what)
+                    .orElse("");
             sentences.add(Sentence.NAMES_UNKNOWN.with("unknown", unknown, "names", names, "reason", reason));
         }
         return (sentences.isEmpty() ? Sentence.NO_ERRORS.with("names", names) : String.join(". ", sentences)) + ".";

@@ -1,0 +1,90 @@
+package dev.trimtab.controller.http;
+
+import dev.trimtab.core.status.RoundView;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.WorkerExecutor;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+
+/**
+ * A result about all names, which all requests share. With thousands of names it is expensive, and open consoles must not take
+ * the processor from the control loop. So one thread calculates it, and rests for several times as long as that took.
+ */
+final class SharedResult<T> {
+    /** With fewer names, a result takes milliseconds, and each request gets its own. */
+    static final int SHARED_FROM_NAMES = 200;
+
+    /** A result is used for this many times as long as it took. */
+    private static final int REST_FACTOR = 5;
+
+    private final WorkerExecutor worker;
+    private final Duration usedFor;
+    private final Duration ageMax;
+    private Optional<Known<T>> known = Optional.empty();
+    private Optional<CompletableFuture<T>> running = Optional.empty();
+
+    /** @param at the time of its round */
+    private record Known<T>(T result, Object basis, Instant at, Duration took) {}
+
+    /**
+     * @param usedFor a result is used for at least this time
+     * @param ageMax up to this age, requests get a result that is due while the next one is calculated
+     */
+    SharedResult(Vertx vertx, String thread, Duration usedFor, Duration ageMax) {
+        this.worker = vertx.createSharedWorkerExecutor(thread, 1);
+        this.usedFor = usedFor;
+        this.ageMax = ageMax;
+    }
+
+    /**
+     * Completes on the caller's event loop.
+     *
+     * @param basis what the result depends on besides the round; when it changes, the old result is not used
+     */
+    synchronized Future<T> of(RoundView round, Object basis, Supplier<T> calculation) {
+        if (round.names().size() < SHARED_FROM_NAMES) {
+            return worker.executeBlocking(calculation::get, false);
+        }
+        Optional<Known<T>> usable = known.filter(last -> last.basis.equals(basis)
+                && !round.at().isBefore(last.at)
+                && round.at().isBefore(last.at.plus(ageMax)));
+        boolean due = usable.map(
+                        last -> !round.at().isBefore(last.at.plus(usedFor).plus(last.took.multipliedBy(REST_FACTOR))))
+                .orElse(true);
+        if (due && running.isEmpty()) {
+            start(round.at(), basis, calculation);
+        }
+        return usable.map(last -> Future.succeededFuture(last.result))
+                .orElseGet(() -> Future.fromCompletionStage(running.orElseThrow(), Vertx.currentContext()));
+    }
+
+    private void start(Instant at, Object basis, Supplier<T> calculation) {
+        CompletableFuture<T> next = new CompletableFuture<>();
+        running = Optional.of(next);
+        worker.executeBlocking(
+                        () -> {
+                            long began = System.nanoTime();
+                            T result = calculation.get();
+                            return new Known<>(result, basis, at, Duration.ofNanos(System.nanoTime() - began));
+                        },
+                        false)
+                .onSuccess(found -> {
+                    finished(Optional.of(found));
+                    next.complete(found.result);
+                })
+                .onFailure(bug -> {
+                    // The next request waits for its own calculation, and so reports the failure.
+                    finished(Optional.empty());
+                    next.completeExceptionally(bug);
+                });
+    }
+
+    private synchronized void finished(Optional<Known<T>> found) {
+        known = found;
+        running = Optional.empty();
+    }
+}
