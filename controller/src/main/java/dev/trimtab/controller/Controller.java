@@ -148,6 +148,7 @@ final class Controller implements AutoCloseable {
         Leadership leadership = lock.isPresent() ? lock.get() : closing(opening.retryLeadership(spec, answers));
         Store store = closing(opening.open(answers));
         storeEvents.target = store.listener();
+        store.history().storeWhile(() -> leadership.lease().isPresent());
         metrics.watch(store);
         PrivateKey linkKey = LinkKeys.of(environment);
         environment.ownCertificates().ifPresent(own -> keepRenewed(own, vertx));
@@ -262,6 +263,7 @@ final class Controller implements AutoCloseable {
                 tap,
                 new ApiPorts.EvidenceSource(evidence::of, evidence::samples, relay::requestProbe),
                 store.decisions()::of,
+                store.history(),
                 vantages.info(feed),
                 new Drills(store.drills(), new ShadowDrillInput(loop::view, feed, store.interventions())),
                 configuredByApi()

@@ -26,6 +26,9 @@ public final class Decisions implements EventSink {
     /** Names that one transaction prunes. With {@link #PER_NAME} entries each, this is fast even on a slow disk. */
     static final int NAMES_AT_ONCE = 50;
 
+    static final String INSERT = "INSERT INTO decision (controller, at_ms, position, name, type, sentence, facts)"
+            + " VALUES (:controller, :at, :position, :name, :type, :sentence, :facts) ON CONFLICT DO NOTHING";
+
     private static final int WAITING_MAX = 20_000;
     private static final Set<Event.Type> RECORDED = Set.of(
             Event.Type.DECISION_MADE,
@@ -94,21 +97,21 @@ public final class Decisions implements EventSink {
     }
 
     private int insert(Handle handle, Collection<Waiting> taken) {
-        PreparedBatch batch = handle.prepareBatch(
-                "INSERT INTO decision (controller, at_ms, position, name, type, sentence, facts)"
-                        + " VALUES (:controller, :at, :position, :name, :type, :sentence, :facts) ON CONFLICT DO NOTHING");
-        for (Waiting one : taken) {
-            Event event = one.event;
-            batch.bind("controller", controller)
-                    .bind("at", event.at().toEpochMilli())
-                    .bind("position", one.position)
-                    .bind("name", event.name().map(SteeredName::value).orElseThrow())
-                    .bind("type", event.type().word())
-                    .bind("sentence", event.sentence())
-                    .bind("facts", StateFile.json().valueToTree(event.facts()).toString())
-                    .add();
-        }
+        PreparedBatch batch = handle.prepareBatch(INSERT);
+        taken.forEach(one -> add(
+                batch, controller, one.position, one.event.name().orElseThrow().value(), one.event));
         return batch.execute().length;
+    }
+
+    static void add(PreparedBatch batch, String controller, long position, String name, Event event) {
+        batch.bind("controller", controller)
+                .bind("at", event.at().toEpochMilli())
+                .bind("position", position)
+                .bind("name", name)
+                .bind("type", event.type().word())
+                .bind("sentence", event.sentence())
+                .bind("facts", StateFile.json().valueToTree(event.facts()).toString())
+                .add();
     }
 
     /** All entries of a name, the newest first. */

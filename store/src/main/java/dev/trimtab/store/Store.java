@@ -63,6 +63,7 @@ public final class Store implements AutoCloseable {
     private final SqlNotifications notices;
     private final SqlAudit audit;
     private final Decisions decisions;
+    private final SqlHistory history;
     private final Queue<LeadershipGain> leadershipGains = new ConcurrentLinkedQueue<>();
     private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().name("store").factory());
@@ -100,6 +101,7 @@ public final class Store implements AutoCloseable {
         this.notices = new SqlNotifications(availability, database.where(), unknown);
         this.audit = new SqlAudit(availability, controller, journal);
         this.decisions = new Decisions(availability, controller);
+        this.history = new SqlHistory(availability, controller);
     }
 
     /**
@@ -159,6 +161,7 @@ public final class Store implements AutoCloseable {
                 leadershipGains.poll();
             }
             decisions.flush();
+            history.flush(clock.instant());
             prune();
             lastLogged = "";
         } catch (RuntimeException | Error failed) {
@@ -336,6 +339,10 @@ public final class Store implements AutoCloseable {
         return decisions;
     }
 
+    public SqlHistory history() {
+        return history;
+    }
+
     public StoreState state() {
         return availability.state();
     }
@@ -354,6 +361,7 @@ public final class Store implements AutoCloseable {
     public EventSink listener() {
         return event -> {
             decisions.accept(event);
+            history.accept(event);
             if (event.type() == Event.Type.LEADERSHIP_GAINED) {
                 String fence = event.facts().getOrDefault("fence", "0");
                 leadershipGains.add(new LeadershipGain(Long.parseLong(fence), event.at()));
@@ -371,6 +379,7 @@ public final class Store implements AutoCloseable {
             }
             if (availability.state().up()) {
                 decisions.flush();
+                history.flush(clock.instant());
             }
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();

@@ -136,6 +136,9 @@ final class ApiOperations {
                         request,
                         200,
                         decisions(StoreResponses.read(() -> ports.decisions().apply(steered(request))))));
+        HistoryRoutes history = new HistoryRoutes(vertx, ports);
+        answer("history", request -> history.answer(request, find(ports.round(), request)));
+        answer("timeline", new TimelineRoutes(vertx, ports)::answer);
         answer("events", events::list);
         answer("eventTypes", request -> ApiExchange.json(request, 200, EventRoutes.types()));
         blocking("config", request -> tagged(request, configs.inForce()));

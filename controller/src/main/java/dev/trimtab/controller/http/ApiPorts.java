@@ -21,6 +21,7 @@ import dev.trimtab.operations.port.InterventionStore;
 import dev.trimtab.operations.port.ReplacedRecordStore;
 import dev.trimtab.store.Configurations;
 import dev.trimtab.store.Decisions;
+import dev.trimtab.store.History;
 import dev.trimtab.store.StoreState;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -50,6 +51,7 @@ import java.util.stream.Stream;
  * @param reports accepted reports, for recordings
  * @param evidence the evidence of probes, and a way to request more
  * @param decisions the stored decisions about a name, the newest first
+ * @param history stored decisions, verdicts and audit entries
  * @param vantageInfo what is known about vantages apart from their reports
  * @param configurations the configuration in the store; empty if it is a file
  * @param edits edits of the configuration file, of which one may wait for an operator
@@ -76,6 +78,7 @@ public record ApiPorts(
         ReportTap reports,
         EvidenceSource evidence,
         Function<SteeredName, List<Decisions.Entry>> decisions,
+        History history,
         VantageInfo vantageInfo,
         Drills drills,
         Optional<ApiConfiguration> configurations,

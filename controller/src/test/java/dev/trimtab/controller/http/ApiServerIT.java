@@ -347,6 +347,7 @@ class ApiServerIT extends AgainstRunningApi {
                     api.reports,
                     ApiPorts.EvidenceSource.NONE,
                     name -> List.of(),
+                    api.history,
                     ApiPorts.VantageInfo.UNKNOWN,
                     Drills.NONE,
                     Optional.empty(),

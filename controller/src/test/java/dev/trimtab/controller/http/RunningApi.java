@@ -9,6 +9,7 @@ import dev.trimtab.controller.http.ApiPorts.ApiConfiguration;
 import dev.trimtab.controller.journal.EventJournal;
 import dev.trimtab.controller.notify.NotificationTest;
 import dev.trimtab.controller.recording.ReportTap;
+import dev.trimtab.core.event.Event;
 import dev.trimtab.core.intervention.Intervention;
 import dev.trimtab.core.name.HostName;
 import dev.trimtab.core.name.ProviderId;
@@ -28,8 +29,10 @@ import dev.trimtab.operations.fake.MemoryInterventions;
 import dev.trimtab.operations.fake.MemoryReplacedRecords;
 import dev.trimtab.operations.port.AuditTrail;
 import dev.trimtab.operations.port.ReplacedRecords;
+import dev.trimtab.result.Result;
 import dev.trimtab.sim.shadow.ShadowDrill;
 import dev.trimtab.store.Decisions;
+import dev.trimtab.store.History;
 import dev.trimtab.store.Store;
 import dev.trimtab.store.StoreAddress;
 import dev.trimtab.store.StoreState;
@@ -105,6 +108,9 @@ public final class RunningApi implements AutoCloseable {
     public final List<ProbeRequest> asked = new CopyOnWriteArrayList<>();
     /** Stored decisions about every name, the newest first. */
     public final List<Decisions.Entry> decisions = new CopyOnWriteArrayList<>();
+
+    public final ChosenHistory history = new ChosenHistory();
+
     /** Records of approvals, adoptions and retirements. */
     public final List<String> done = new CopyOnWriteArrayList<>();
 
@@ -176,6 +182,7 @@ public final class RunningApi implements AutoCloseable {
                         reports,
                         new ApiPorts.EvidenceSource(name -> List.copyOf(shown), samples::get, asked::add),
                         name -> List.copyOf(decisions),
+                        history,
                         ApiPorts.VantageInfo.UNKNOWN,
                         new Drills(drills, drill -> Optional.ofNullable(shadow.get())),
                         configurations,
@@ -270,6 +277,30 @@ public final class RunningApi implements AutoCloseable {
         }
         done.add("adopt " + name);
         return new RecordAdoption.Result.Adopted(plan, foreign);
+    }
+
+    /** The history of the store that a test has opened; empty by default. */
+    public static final class ChosenHistory implements History {
+        private volatile History chosen = History.NONE;
+
+        public void set(History history) {
+            chosen = history;
+        }
+
+        @Override
+        public List<Event> of(SteeredName name) {
+            return chosen.of(name);
+        }
+
+        @Override
+        public Found<Event> events(Instant until, int wanted, Predicate<Event> filter) {
+            return chosen.events(until, wanted, filter);
+        }
+
+        @Override
+        public Found<History.Action> actions(Instant until, int wanted, Predicate<History.Action> filter) {
+            return chosen.actions(until, wanted, filter);
+        }
     }
 
     /** Slack accepts everything, and the mail server nothing. */

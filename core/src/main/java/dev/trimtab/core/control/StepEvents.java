@@ -6,6 +6,7 @@ import dev.trimtab.core.health.Verdict;
 import dev.trimtab.core.health.Vote;
 import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.RegionId;
+import dev.trimtab.core.name.Shares;
 import dev.trimtab.core.name.SteeredName;
 import dev.trimtab.core.plan.Plan;
 import dev.trimtab.core.safety.Decision;
@@ -14,6 +15,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 
@@ -114,6 +116,12 @@ final class StepEvents {
                 .with("disposition", decision.disposition());
         if (hold.isPresent()) {
             event = event.with("rule", hold.get().rule());
+        }
+        if (decision.writes()) {
+            for (Map.Entry<RegionId, Shares> region :
+                    decision.wanted().orElseThrow().shares().entrySet()) {
+                event = event.with("shares." + region.getKey(), region.getValue());
+            }
         }
         return decision.wanted().isPresent()
                 ? event.with("digest", decision.wanted().get().digest())

@@ -131,6 +131,16 @@ public record Shares(SortedMap<CdnId, Integer> bp) {
                 .collect(Collectors.joining(", "));
     }
 
+    /** Reads the text of {@link #toString}, which stored events contain. */
+    public static Shares parse(String text) {
+        TreeMap<CdnId, Integer> bp = new TreeMap<>();
+        for (String share : text.split(", ", -1)) {
+            String[] words = share.split(" ", -1);
+            bp.put(new CdnId(words[0]), (int) Math.round(Double.parseDouble(words[1]) * 100));
+        }
+        return new Shares(bp);
+    }
+
     /** Formats basis points as a percentage: {@code 5 %}, {@code 33.33 %}. */
     public static String percent(int bp) {
         int whole = bp / 100;
