@@ -3,6 +3,7 @@ package dev.trimtab.controller;
 import dev.trimtab.agent.schedule.ProbeScheduler;
 import dev.trimtab.config.ConfigResult;
 import dev.trimtab.config.SpecReader;
+import dev.trimtab.core.event.Event;
 import dev.trimtab.core.name.ProviderId;
 import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.name.Shares;
@@ -70,7 +71,9 @@ final class VirtualInstallation {
             new PriorityQueue<>(Comparator.comparing(Task::at).thenComparingLong(Task::number));
     private final Map<VantageId, Vantage> vantages = new TreeMap<>();
     private final SimZone zone;
-    private final SimController controller;
+    final SimWorld simulated;
+    final SimController controller;
+    final List<Event> events = new ArrayList<>();
     private final SplittableRandom random;
     private RoundView view;
     private long number;
@@ -81,9 +84,9 @@ final class VirtualInstallation {
             case ConfigResult.Good good -> good.spec();
             case ConfigResult.Bad bad -> throw new IllegalArgumentException(bad.toString());
         };
-        SimWorld simulated = new SimWorld(List.of(new ProviderId("here")), id -> SimProvider.GLOBAL, START);
+        simulated = new SimWorld(List.of(new ProviderId("here")), id -> SimProvider.GLOBAL, START);
         zone = simulated.zones().getFirst();
-        controller = simulated.controller("one", spec, event -> {});
+        controller = simulated.controller("one", spec, events::add);
         view = controller.lead(now);
         AssignmentPlanner.plan(spec, spec.vantages().keySet())
                 .forEach((id, assignment) -> vantages.put(id, new Vantage(id, assignment)));
@@ -101,6 +104,10 @@ final class VirtualInstallation {
                 .map(set -> set.shares(RegionId.DEFAULT))
                 .filter(shares -> served.isEmpty() || !served.getLast().shares().equals(shares))
                 .ifPresent(shares -> served.add(new Served(now, shares)));
+    }
+
+    RoundView view() {
+        return view;
     }
 
     NameView name() {

@@ -139,6 +139,7 @@ final class ApiOperations {
         HistoryRoutes history = new HistoryRoutes(vertx, ports);
         answer("history", request -> history.answer(request, find(ports.round(), request)));
         answer("timeline", new TimelineRoutes(vertx, ports)::answer);
+        answer("whatIf", new WhatIfRoutes(vertx, ports)::answer);
         answer("events", events::list);
         answer("eventTypes", request -> ApiExchange.json(request, 200, EventRoutes.types()));
         blocking("config", request -> tagged(request, configs.inForce()));
@@ -367,9 +368,9 @@ final class ApiOperations {
 
     private static NameView find(RoundView view, RoutingContext request) {
         String text = parameter(request, "name");
+        String absolute = text.toLowerCase(Locale.ROOT) + (text.endsWith(".") ? "" : ".");
         return view.names().values().stream()
-                .filter(name -> name.spec().name().value().equalsIgnoreCase(text)
-                        || name.spec().name().withoutDot().equalsIgnoreCase(text))
+                .filter(name -> name.spec().name().value().equals(absolute))
                 .findFirst()
                 .orElseThrow(() -> new ApiProblem(
                         ApiProblem.Code.NOT_FOUND,

@@ -21,11 +21,16 @@ final class SharedResult<T> {
     /** A result is used for this many times as long as it took. */
     private static final int REST_FACTOR = 5;
 
+    /** A request waits for the next result if that takes less time, instead of getting one that is due. */
+    private static final Duration WORTH_WAITING = Duration.ofMillis(100);
+
     private final WorkerExecutor worker;
     private final Duration usedFor;
     private final Duration ageMax;
     private Optional<Known<T>> known = Optional.empty();
-    private Optional<CompletableFuture<T>> running = Optional.empty();
+    private Optional<Running<T>> running = Optional.empty();
+
+    private record Running<T>(CompletableFuture<T> result, Object basis) {}
 
     /** @param at the time of its round */
     private record Known<T>(T result, Object basis, Instant at, Duration took) {}
@@ -58,13 +63,17 @@ final class SharedResult<T> {
         if (due && running.isEmpty()) {
             start(round.at(), basis, calculation);
         }
-        return usable.map(last -> Future.succeededFuture(last.result))
-                .orElseGet(() -> Future.fromCompletionStage(running.orElseThrow(), Vertx.currentContext()));
+        if (usable.isPresent() && (!due || usable.get().took.compareTo(WORTH_WAITING) > 0)) {
+            return Future.succeededFuture(usable.get().result);
+        }
+        Running<T> next = running.orElseThrow();
+        Future<T> result = Future.fromCompletionStage(next.result, Vertx.currentContext());
+        return next.basis.equals(basis) ? result : result.compose(other -> of(round, basis, calculation));
     }
 
     private void start(Instant at, Object basis, Supplier<T> calculation) {
         CompletableFuture<T> next = new CompletableFuture<>();
-        running = Optional.of(next);
+        running = Optional.of(new Running<>(next, basis));
         worker.executeBlocking(
                         () -> {
                             long began = System.nanoTime();

@@ -63,7 +63,7 @@ public record AnsweredShares(
         return new AnsweredShares(shares, shares, new TreeMap<>(), new TreeSet<>());
     }
 
-    static AnsweredShares of(RoundView round, NameView name, RegionId region) {
+    public static AnsweredShares of(RoundView round, NameView name, RegionId region) {
         boolean published = name.publication().isPresent();
         List<SyncStatus> known = name.syncStatuses().values().stream()
                 .filter(status -> ofOthers(status, region).isPresent()

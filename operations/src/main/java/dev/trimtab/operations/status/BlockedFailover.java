@@ -85,6 +85,20 @@ public record BlockedFailover(
         return of(round, held(round, names, new Impacts(round)));
     }
 
+    /** What keeps the users of one name and region on a target that is down, however briefly it has been. */
+    public static Optional<Blocker> of(RoundView round, NameView name, RegionId region, CdnId cdn) {
+        return new Impacts(round)
+                .in(name, region).failing().stream()
+                        .filter(users -> users.cdn().equals(cdn))
+                        .findFirst()
+                        .flatMap(users -> Blockers.of(round, users));
+    }
+
+    /** What would keep them there even if a plan moved them. */
+    public static Optional<Blocker> ofWrites(RoundView round, NameView name, RegionId region, CdnId cdn) {
+        return Blockers.ofWrites(round, name, region, cdn);
+    }
+
     /** A name and region whose users cannot leave a failing target, and what keeps them there. */
     public record Place(SteeredName name, RegionId region, Blocker.Kind blocker) {}
 

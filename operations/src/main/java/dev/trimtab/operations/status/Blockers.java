@@ -96,6 +96,11 @@ final class Blockers {
         return of(round, impact, target, new Blockers(round, impact.name(), impact.region(), target).usable());
     }
 
+    /** What stops every write of a name. */
+    static Optional<Blocker> ofWrites(RoundView round, NameView name, RegionId region, CdnId target) {
+        return new Blockers(round, name, region, target).unwritable();
+    }
+
     private Optional<Blocker> failover(FailingShare users) {
         if (ours() && users.plannedBp() == 0) {
             return unwritten();

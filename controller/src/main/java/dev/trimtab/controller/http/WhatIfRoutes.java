@@ -1,0 +1,96 @@
+package dev.trimtab.controller.http;
+
+import dev.trimtab.core.intervention.Intervention;
+import dev.trimtab.core.status.RoundView;
+import dev.trimtab.operations.status.ActiveProblems;
+import dev.trimtab.operations.whatif.FailureForecast;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.json.JsonObject;
+import io.vertx.ext.web.RoutingContext;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.stream.Collectors;
+
+/** What would happen if a CDN failed now. */
+final class WhatIfRoutes {
+    private static final Duration USED_FOR = Duration.ofSeconds(10);
+    private static final Duration AGE_MAX = Duration.ofMinutes(2);
+
+    /** Shorter than a follower waits for the leader's answer. The calculation goes on for the next request. */
+    private static final long WAIT_MILLIS = 1_500;
+
+    private final ApiPorts ports;
+    private final SharedResult<JsonObject> forecasts;
+
+    WhatIfRoutes(Vertx vertx, ApiPorts ports) {
+        this.ports = ports;
+        this.forecasts = new SharedResult<>(vertx, "what-if", USED_FOR, AGE_MAX);
+    }
+
+    void answer(RoutingContext request) {
+        RoundView round = ports.round();
+        if (ActiveProblems.stopped(round, ports.clock().instant())) {
+            ApiExchange.json(
+                    request, 200, json(round, List.of(), "The control loop does not run, so no user would be moved."));
+            return;
+        }
+        // After a freeze, an operator must not be told that users would move.
+        List<Object> basis = List.of(
+                round.spec().digest(),
+                round.lease().isPresent(),
+                round.names().values().stream()
+                        .flatMap(name -> name.interventions().stream())
+                        .map(Intervention::id)
+                        .collect(Collectors.toSet()));
+        String note = round.lease().isEmpty() && round.leader().leader().isPresent()
+                ? "This controller does not lead, so it does not know whether the providers accept writes."
+                : "";
+        forecasts
+                .of(
+                        round,
+                        basis,
+                        () -> json(
+                                round,
+                                FailureForecast.of(round, ports.drills().runs().all()),
+                                note))
+                .timeout(WAIT_MILLIS, TimeUnit.MILLISECONDS)
+                .recover(failed -> failed instanceof TimeoutException
+                        ? Future.succeededFuture(
+                                json(round, List.of(), "The answer is being calculated; ask again in a few seconds.")
+                                        .put("pending", true))
+                        : Future.failedFuture(failed))
+                .onSuccess(json -> ApiExchange.json(request, 200, json))
+                .onFailure(request::fail);
+    }
+
+    private static JsonObject json(RoundView round, List<FailureForecast> all, String sentence) {
+        return new ApiJson()
+                .put("asOf", round.at())
+                .put("sentence", sentence)
+                .put("items", all.stream().map(WhatIfRoutes::json))
+                .json();
+    }
+
+    private static ApiJson json(FailureForecast forecast) {
+        return new ApiJson()
+                .put("cdn", forecast.cdn())
+                .put("namesInAll", forecast.names())
+                .put("sentence", forecast.sentence())
+                .put(
+                        "destinations",
+                        forecast.destinations().entrySet().stream()
+                                .map(to -> new ApiJson().put("cdn", to.getKey()).put("shareBp", to.getValue())))
+                .putIfPresent("seconds", forecast.time().map(Duration::toSeconds))
+                .put("obstacles", forecast.obstacles())
+                .putIfPresent(
+                        "lastDrill",
+                        forecast.lastDrill()
+                                .map(run -> new ApiJson()
+                                        .put("id", run.id())
+                                        .put("kind", run.drill().kind())
+                                        .put("at", run.requestedAt())));
+    }
+}
