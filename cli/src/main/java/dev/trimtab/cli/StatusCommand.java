@@ -19,10 +19,19 @@ final class StatusCommand extends ApiCommand {
             description = "Show what this controller knows. Otherwise a follower without problems asks the leader.")
     boolean local;
 
+    @Option(names = "--what-if", description = "Show instead what would happen if a CDN failed now.")
+    boolean whatIf;
+
     @Override
     ExitCode run(Client client, Output output) {
         if (!local) {
             client.preferLeader();
+        }
+        if (whatIf) {
+            if (check) {
+                throw new CliFailure(ExitCode.USAGE, "use either --check or --what-if");
+            }
+            return whatIf(client.call(Operation.WHAT_IF.request()), output);
         }
         JsonNode overview = client.call(Operation.OVERVIEW.request());
         if (!output.printed(overview)) {
@@ -33,6 +42,24 @@ final class StatusCommand extends ApiCommand {
         }
         obstacles(overview).forEach(obstacle -> message("check failed: " + obstacle.asText()));
         return obstacles(overview).isEmpty() ? ExitCode.OK : ExitCode.CANNOT_STEER;
+    }
+
+    private static ExitCode whatIf(JsonNode answer, Output output) {
+        if (!output.printed(answer)) {
+            String note = answer.path("sentence").asText();
+            output.summary(note.isEmpty() && answer.path("items").isEmpty() ? "No CDN has users yet." : note);
+            for (JsonNode item : answer.path("items")) {
+                output.paragraph("", Output.text(item.path("sentence")));
+                item.path("obstacles").forEach(obstacle -> output.paragraph("  Obstacle   ", Output.text(obstacle)));
+                JsonNode drill = item.path("lastDrill");
+                output.paragraph(
+                        "  Practised  ",
+                        drill.isMissingNode()
+                                ? "never"
+                                : Output.text(drill.path("kind")) + ", " + Output.text(drill.path("at")));
+            }
+        }
+        return answer.path("pending").asBoolean() ? ExitCode.ERROR : ExitCode.OK;
     }
 
     /** One sentence for each reason why the installation cannot steer any name. */

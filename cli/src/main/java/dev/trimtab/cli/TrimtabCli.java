@@ -70,6 +70,7 @@ public final class TrimtabCli implements Runnable {
         all.put("approve", ApproveCommand.class);
         all.put("drill", DrillCommand.class);
         all.put("events", EventsCommand.class);
+        all.put("timeline", TimelineCommand.class);
         all.put("record", RecordCommand.class);
         all.put("trial-report", TrialReportCommand.class);
         all.put("notify", NotifyCommand.class);

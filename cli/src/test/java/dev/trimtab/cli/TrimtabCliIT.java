@@ -491,6 +491,26 @@ class TrimtabCliIT {
     }
 
     @Test
+    void status_says_what_would_happen_if_a_cdn_failed() {
+        api.view.set(Optional.of(Rounds.allHealthy()));
+
+        assertThat(run("status", "--what-if").out())
+                .contains("If east failed now, its users of 1 name would go to west", "Practised  never");
+        assertThat(run("status", "--what-if", "--check").err()).contains("use either");
+    }
+
+    @Test
+    void the_timeline_lists_the_newest_first_and_says_how_to_go_on() {
+        api.journal.accept(Event.of(Event.Type.BLIND, Rounds.NOW.minusSeconds(1), "first"));
+        api.journal.accept(Event.of(Event.Type.QUORUM_LOST, Rounds.NOW, Rounds.WWW, "second"));
+
+        assertThat(run("timeline").out()).containsSubsequence("other", "www.steer.example.com: second", "first");
+        String next = run("timeline", "--limit", "1").err().strip().replaceFirst(".*--before ", "");
+        assertThat(run("timeline", "--before", next).out()).contains("first").doesNotContain("second");
+        assertThat(run("timeline", "--kind", "write").err()).contains("no item matches");
+    }
+
+    @Test
     void events_are_listed_filtered_and_followed() {
         api.journal.accept(Event.of(Event.Type.BLIND, Rounds.NOW, "first"));
         api.journal.accept(Event.of(Event.Type.QUORUM_LOST, Rounds.NOW, "second"));
