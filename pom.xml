@@ -71,10 +71,13 @@
     <google-dns.version>v1-rev20260219-2.0.0</google-dns.version>
     <json-schema-validator.version>2.0.8</json-schema-validator.version>
     <junit.version>6.1.3</junit.version>
+    <!-- Test only: script/keycloak fetches it. -->
+    <keycloak.version>26.7.3</keycloak.version>
     <kubernetes-client.version>27.0.0</kubernetes-client.version>
     <logback.version>1.5.38</logback.version>
     <micrometer.version>1.16.8</micrometer.version>
     <netty.version>4.2.12.Final</netty.version>
+    <nimbus-jose-jwt.version>10.10</nimbus-jose-jwt.version>
     <nullaway.version>0.14.3</nullaway.version>
     <palantir.version>2.103.0</palantir.version>
     <picocli.version>4.7.7</picocli.version>
@@ -132,6 +135,9 @@
       <!-- `trimtab pki`: certificates with key identifiers and constraints, and a CA read back from its files, which the test
            library above does not do; it is there already as that library's own dependency (MIT licence). -->
       <dependency><groupId>org.bouncycastle</groupId><artifactId>bcpkix-jdk18on</artifactId><version>${bouncycastle.version}</version></dependency>
+      <!-- Verifies the ID tokens of single sign-on: JSON Web Keys, signatures and claims, where own code is known to go
+           wrong. It has no dependencies (Apache-2.0). -->
+      <dependency><groupId>com.nimbusds</groupId><artifactId>nimbus-jose-jwt</artifactId><version>${nimbus-jose-jwt.version}</version></dependency>
       <dependency><groupId>com.hazelcast</groupId><artifactId>hazelcast</artifactId><version>${hazelcast.version}</version></dependency>
       <!-- DNS messages, TSIG and RFC 2136 updates. -->
       <dependency><groupId>dnsjava</groupId><artifactId>dnsjava</artifactId><version>${dnsjava.version}</version></dependency>

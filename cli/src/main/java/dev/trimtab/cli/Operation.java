@@ -70,6 +70,12 @@ enum Operation {
     CONFIG_REVISIONS("GET", "/v1/config/revisions"),
     APPLY_CONFIG("POST", "/v1/config/revisions"),
     CONFIG_REVISION("GET", "/v1/config/revisions/{id}"),
+    SIGN_IN_WAYS("GET", "/v1/sign-in"),
+    BEGIN_SIGN_IN("POST", "/v1/sign-in/requests"),
+    CREATE_SIGN_IN_LINK("POST", "/v1/sign-in-links"),
+    SIGN_IN("POST", "/v1/sessions"),
+    SESSION("GET", "/v1/session"),
+    SIGN_OUT("DELETE", "/v1/session"),
     INVITE_VANTAGE("POST", "/v1/enrolment-tokens"),
     ENROL("POST", "/enrol");
 

@@ -52,6 +52,7 @@ public final class TrimtabCli implements Runnable {
     private static Map<String, Class<?>> commands() {
         Map<String, Class<?>> all = new LinkedHashMap<>();
         all.put("status", StatusCommand.class);
+        all.put("console", ConsoleCommand.class);
         all.put("status-page", StatusPageCommand.class);
         all.put("selftest", SelfTestCommand.class);
         all.put("health", HealthCommand.class);
@@ -90,6 +91,7 @@ public final class TrimtabCli implements Runnable {
         all.put("replay", ReplayCommand.class);
         all.put("backtest", BacktestCommand.class);
         all.put("pki", PkiCommand.class);
+        all.put("emergency-account", EmergencyAccountCommand.class);
         all.put("vantage", VantageCommand.class);
         all.put("completion", CompletionCommand.class);
         all.put("complete", CompleteCommand.class);

@@ -38,6 +38,48 @@ public enum Variable {
     API_TOKENS_FILE(Of.CONTROLLER, "file", "", "/etc/trimtab/tokens", "further tokens, each with its role"),
     API_CERT_FILE(Of.CONTROLLER, "file", "", "/etc/trimtab/api.crt", "certificate of the API, which then uses HTTPS"),
     API_KEY_FILE(Of.CONTROLLER, "file", "", "/etc/trimtab/api.key", "its key"),
+    SESSION_HOURS(
+            Of.CONTROLLER,
+            "hours, 1 to 24",
+            "12",
+            "8",
+            "how long a [sign-in](../how-to/sign-in.md) by link or single sign-on lasts"),
+    OIDC_ISSUER(
+            Of.CONTROLLER,
+            "URL",
+            "",
+            "https://id.example.com/realms/staff",
+            "the identity provider for [single sign-on](../how-to/sign-in.md#single-sign-on), exactly as it names itself"),
+    OIDC_CLIENT_ID(Of.CONTROLLER, "text", "", "trimtab", "the name of Trimtab at the identity provider"),
+    OIDC_CLIENT_SECRET_FILE(
+            Of.CONTROLLER, "file", "", "/etc/trimtab/oidc-secret", "its secret, unless it is a public client"),
+    OIDC_ROLES(
+            Of.CONTROLLER,
+            "list of group=role",
+            "",
+            "on-call=operator,staff=viewer",
+            "the roles of groups; a person without a role is refused"),
+    OIDC_GROUPS_CLAIM(
+            Of.CONTROLLER, "text", "groups", "realm_access.roles", "the claim of the ID token with the groups"),
+    OIDC_NAME_CLAIM(
+            Of.CONTROLLER,
+            "text",
+            "preferred_username",
+            "email",
+            "the claim with the name for the audit; people must not be able to change it"),
+    OIDC_SCOPES(Of.CONTROLLER, "list of scopes", "profile", "email,groups", "requested in addition to `openid`"),
+    OIDC_CA_FILE(
+            Of.CONTROLLER,
+            "file",
+            "",
+            "/etc/trimtab/oidc-ca.crt",
+            "CAs of the identity provider, in addition to the JDK's"),
+    EMERGENCY_ACCOUNTS_FILE(
+            Of.CONTROLLER,
+            "file",
+            "",
+            "/etc/trimtab/emergency-accounts",
+            "[emergency accounts](../how-to/sign-in.md#emergency-account), as `trimtab emergency-account` prints them"),
     DNS(
             Of.CONTROLLER,
             "list of host:port",

@@ -1,16 +1,27 @@
 package dev.trimtab.controller;
 
+import dev.trimtab.controller.cluster.PeerControllers;
 import dev.trimtab.controller.http.Metrics;
 import dev.trimtab.controller.journal.EventJournal;
 import dev.trimtab.controller.notify.Notifier;
 import dev.trimtab.controller.notify.Receivers;
+import dev.trimtab.controller.signin.SignIn;
 import dev.trimtab.core.control.ControlLoop;
 import dev.trimtab.store.Store;
 import java.io.IOException;
 import java.time.InstantSource;
+import java.util.Optional;
+import java.util.stream.Stream;
 
-/** Provides the notifier with its inputs: the newest round, drills and records that other writers changed. */
-record AlertInput(ControlLoop loop, Store store, EventJournal journal, Metrics metrics, InstantSource clock) {
+/** Provides the notifier with its inputs: the newest round, drills, foreign writes and emergency sign-ins. */
+record AlertInput(
+        ControlLoop loop,
+        Store store,
+        EventJournal journal,
+        SignIn signIn,
+        PeerControllers peers,
+        Metrics metrics,
+        InstantSource clock) {
     /** A notifier that has not started yet. */
     Notifier notifier(Receivers receivers, Notifier.Network network) throws IOException {
         Notifier notifier = new Notifier(
@@ -19,7 +30,10 @@ record AlertInput(ControlLoop loop, Store store, EventJournal journal, Metrics m
                 new Notifier.Sources(
                         loop::view,
                         () -> store.drills().all(),
-                        () -> journal.foreignWrites(clock.instant()),
+                        () -> Stream.concat(
+                                        journal.foreignWrites(clock.instant()).stream(), signIn.emergencies().stream())
+                                .toList(),
+                        () -> peers.anotherLeads() ? Optional.empty() : Optional.of(signIn.emergenciesHere()),
                         store.notices()),
                 journal,
                 metrics::notified,

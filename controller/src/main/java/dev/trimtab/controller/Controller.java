@@ -8,6 +8,7 @@ import dev.trimtab.config.Problem;
 import dev.trimtab.config.StartConfiguration;
 import dev.trimtab.controller.cluster.AssignmentPublisher;
 import dev.trimtab.controller.cluster.ClusterFeed;
+import dev.trimtab.controller.cluster.ClusterMac;
 import dev.trimtab.controller.cluster.ClusterMember;
 import dev.trimtab.controller.cluster.EvidenceStore;
 import dev.trimtab.controller.cluster.FailureHintRelay;
@@ -35,9 +36,11 @@ import dev.trimtab.controller.publish.Providers;
 import dev.trimtab.controller.recording.ReportTap;
 import dev.trimtab.controller.signal.PrometheusQuery;
 import dev.trimtab.controller.signal.SignalPoller;
+import dev.trimtab.controller.signin.SignIn;
 import dev.trimtab.controller.tls.CertificateExpiryEvents;
 import dev.trimtab.core.control.ControlLoop;
 import dev.trimtab.core.event.Event;
+import dev.trimtab.core.name.HostAndPort;
 import dev.trimtab.core.name.TargetId;
 import dev.trimtab.core.name.VantageId;
 import dev.trimtab.core.observe.ReceivedReport;
@@ -155,7 +158,11 @@ final class Controller implements AutoCloseable {
 
         ClusterMember member = closing(ClusterMember.start(environment.cluster()));
         VantageAddresses addresses = new VantageAddresses();
-        PeerControllers peers = copies.start(member, environment, providers, leadership, store.zoneCopies(), addresses);
+        ClusterMac mac = environment.clusterKey().isPresent()
+                ? ClusterMac.read(environment.clusterKey().get())
+                : ClusterMac.forSingleController(state.resolve("cluster.key"));
+        PeerControllers peers =
+                copies.start(member, mac, environment, providers, leadership, store.zoneCopies(), addresses);
         metrics.watch(copies.troubles());
         AssignmentPublisher assignments =
                 closing(new AssignmentPublisher(member, linkKey, clock, copies::isPublisher, store::isNew));
@@ -218,7 +225,12 @@ final class Controller implements AutoCloseable {
                 loop::view));
         metrics.watch(vantages.info(feed));
 
-        Notifier notifier = closing(new AlertInput(loop, store, journal, metrics, clock)
+        SignIn signIn = closing(new SignIn(
+                environment.signIn(),
+                new SignIn.Ports(mac, state, store.audit(), journal, peers::exchangeNow, vertx, proxies, clock)));
+        peers.shareSignIns(signIn);
+        metrics.watch(signIn);
+        Notifier notifier = closing(new AlertInput(loop, store, journal, signIn, peers, metrics, clock)
                 .notifier(environment.receivers(), new Notifier.Network(vertx, proxies)));
 
         ApiPorts api = new ApiPorts(
@@ -274,6 +286,7 @@ final class Controller implements AutoCloseable {
                 environment.publicHosts(),
                 enrolling(linkKey, store),
                 notifier,
+                signIn,
                 new ApiPorts.Peers(
                         peers::leader, () -> !environment.alone() && answers.getAsBoolean() && peers.noneReady()),
                 thread::wake,
@@ -282,6 +295,11 @@ final class Controller implements AutoCloseable {
         if (server.start() instanceof ApiServer.Start.Refused refused) {
             throw new IOException(refused.sentence());
         }
+        server.api()
+                .ifPresent(listening -> LOG.info(
+                        "The console is at {}://{}/console/. To sign in, get a link with: trimtab console",
+                        listening.pin().isPresent() ? "https" : "http",
+                        HostAndPort.of(listening.address())));
         peers.announce(() -> loop.view().flatMap(any -> server.api()));
         Spec withKeys = vantages.withKeys();
         relay.start(withKeys);

@@ -10,7 +10,6 @@ import dev.trimtab.controller.cluster.ZoneSyncErrors;
 import dev.trimtab.controller.publish.Providers;
 import dev.trimtab.core.port.Leadership;
 import dev.trimtab.store.ZoneCopies;
-import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Optional;
@@ -30,19 +29,15 @@ final class EmbeddedZoneReplication implements AutoCloseable {
      * @param store a second path for replication beside the cluster, if several controllers share the store
      * @param addresses of vantages, which the controllers exchange
      * @return what is known about the other controllers
-     * @throws IOException with a sentence for the operator when the cluster key cannot be read or created
      */
     PeerControllers start(
             ClusterMember member,
+            ClusterMac mac,
             Environment environment,
             Providers providers,
             Leadership leadership,
             Optional<ZoneCopies> store,
-            VantageAddresses addresses)
-            throws IOException {
-        ClusterMac mac = environment.clusterKey().isPresent()
-                ? ClusterMac.read(environment.clusterKey().get())
-                : ClusterMac.forSingleController(environment.state().resolve("cluster.key"));
+            VantageAddresses addresses) {
         ClusterZoneSync zones = new ClusterZoneSync(member, mac, environment.owner(), troubles, providers::zones);
         clusterSync = zones;
         zones.start();

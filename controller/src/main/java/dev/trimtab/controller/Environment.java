@@ -8,6 +8,7 @@ import dev.trimtab.controller.gateway.GatewayVariables;
 import dev.trimtab.controller.http.ApiSettings;
 import dev.trimtab.controller.leadership.LeadershipChoice;
 import dev.trimtab.controller.notify.Receivers;
+import dev.trimtab.controller.signin.SignInSettings;
 import dev.trimtab.core.name.HostName;
 import dev.trimtab.link.TlsFiles;
 import dev.trimtab.store.StoreAddress;
@@ -46,6 +47,7 @@ import java.util.function.Predicate;
  * @param vantageKeys folder with public keys of vantages
  * @param gateway for vantages outside the cluster's network; without it they connect through the cluster
  * @param receivers the receivers of notifications
+ * @param signIn how people sign in
  * @param publicHosts the hosts on the public status page; empty for no such page
  * @param issuer a CA's certificate and key for vantages that enrol
  * @param ownCertificates those of the gateway and the issuer if this controller creates them itself
@@ -66,6 +68,7 @@ record Environment(
         Optional<Path> vantageKeys,
         Optional<Gateway.Settings> gateway,
         Receivers receivers,
+        SignInSettings signIn,
         Optional<Predicate<HostName>> publicHosts,
         Optional<TlsFiles.Settings> issuer,
         Optional<OwnCertificates> ownCertificates,
@@ -165,6 +168,7 @@ record Environment(
         Optional<OwnCertificates> ownCertificates =
                 gateway.filter(settings -> settings.tls().equals(own.gateway())).map(any -> own);
         Receivers receivers = Receivers.read(variables, problems);
+        SignInSettings signIn = SignInSettings.read(variables, ApiSettings.ROLES, problems);
         Optional<Predicate<HostName>> publicHosts = publicHosts(variables, problems);
         Optional<TlsFiles.Settings> issuer =
                 pair(variables, "TRIMTAB_ISSUER", "vantages can enrol only if both are set", problems);
@@ -212,6 +216,7 @@ record Environment(
                 vantageKeys,
                 gateway,
                 receivers,
+                signIn,
                 publicHosts,
                 ownCertificates.map(OwnCertificates::issuer).or(() -> issuer),
                 ownCertificates,

@@ -26,7 +26,7 @@ final class NotificationJson {
 
     /** An earlier version forgets everything when it finds one of these, so they are stored where it does not look. */
     private static final Set<Alert.Kind> NEWER =
-            EnumSet.of(Alert.Kind.NO_ADDRESS, Alert.Kind.ERRORS, Alert.Kind.OVERLOADED);
+            EnumSet.of(Alert.Kind.NO_ADDRESS, Alert.Kind.ERRORS, Alert.Kind.OVERLOADED, Alert.Kind.EMERGENCY_SIGN_IN);
 
     private static final String NEWER_ALERTS = "newer";
 

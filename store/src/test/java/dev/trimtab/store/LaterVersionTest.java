@@ -57,10 +57,10 @@ class LaterVersionTest {
             DrillRun.Stage.class, "ACCEPTED DRAINING HOLDING RESTORING VERIFYING ENDED AWAITING_APPROVAL",
             DrillOutcome.By.class, "COMPLETED ABORTED STOPPED SUPERSEDED ABANDONED REFUSED",
             Notification.Phase.class, "BEGUN GROWN ENDED",
-            // TEST is never stored, and the version before does not see NO_ADDRESS, ERRORS and OVERLOADED.
+            // TEST is never stored, and the version before does not see the kinds after it.
             Alert.Kind.class,
                     "FAILOVER FAILOVER_BLOCKED BLIND LEVER_LOST EXTERNAL_CHANGE DRILL DRILL_FAILED TEST NO_ADDRESS"
-                            + " ERRORS OVERLOADED",
+                            + " ERRORS OVERLOADED EMERGENCY_SIGN_IN",
             FailureClass.class,
                     "DNS CONNECT TLS TIMEOUT STATUS HEADER CONTENT CHALLENGE LATENCY PROTOCOL NXDOMAIN NODATA SERVFAIL"
                             + " DNS_TIMEOUT");

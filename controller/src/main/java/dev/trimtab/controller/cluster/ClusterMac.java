@@ -98,6 +98,13 @@ public final class ClusterMac {
         return read(file);
     }
 
+    /** Keys of 256 bits for another purpose, one for each cluster key and in their order. They reveal no other key. */
+    public List<byte[]> derive(String purpose) {
+        return keys.stream()
+                .map(key -> mac(key, "derived key", purpose.getBytes(StandardCharsets.UTF_8)))
+                .toList();
+    }
+
     /** @param place the key of the entry; the MAC is valid only there */
     byte[] seal(String place, byte[] payload) {
         byte[] mac = mac(keys.get(0), place, payload);

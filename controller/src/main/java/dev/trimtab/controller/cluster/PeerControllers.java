@@ -10,15 +10,19 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -45,6 +49,12 @@ public final class PeerControllers implements AutoCloseable {
     /** Begins a line of five words. */
     private static final String API = "api at";
 
+    /** Begins a line of four words, which earlier versions ignore. */
+    private static final String SIGN_INS = "sign-ins so far";
+
+    /** A person waits for such an exchange. */
+    private static final Duration EXCHANGE_AWAITED = Duration.ofSeconds(2);
+
     private static final String PLAIN_HTTP = "-";
 
     /** A line until the first round. Earlier versions do not write it, and count as ready. */
@@ -63,6 +73,14 @@ public final class PeerControllers implements AutoCloseable {
     private volatile List<PeerState> peers = List.of();
     private volatile boolean exchanged;
     private volatile Supplier<Optional<Api>> ownApi = Optional::empty;
+    private volatile Optional<Shared> signIns = Optional.empty();
+
+    /** State that each controller publishes whole, and adds to its own. */
+    public interface Shared {
+        byte[] own();
+
+        void fromPeer(byte[] theirs);
+    }
 
     /**
      * The API of a controller that has finished its first round.
@@ -120,6 +138,29 @@ public final class PeerControllers implements AutoCloseable {
     /** @param api of this controller; empty until its first round */
     public void announce(Supplier<Optional<Api>> api) {
         ownApi = api;
+    }
+
+    /** Exchanges used links, sign-outs and uses of emergency accounts from now on. */
+    public void shareSignIns(Shared shared) {
+        signIns = Optional.of(shared);
+    }
+
+    /** Publishes this controller's state, then reads those of the others. Gives up after a short time. */
+    public void exchangeNow() {
+        Future<?> exchange = thread.submit(this::exchange);
+        try {
+            exchange.get(EXCHANGE_AWAITED.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (ExecutionException | TimeoutException notNow) {
+            exchange.cancel(false);
+            LOG.warn("The other controllers learn of a sign-in or sign-out later: {}", notNow.toString());
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Whether a controller that this one can reach is the leader. */
+    public boolean anotherLeads() {
+        return peers.stream().anyMatch(PeerState::leading);
     }
 
     /** The leader's API, if another controller leads and this one can reach it. */
@@ -185,6 +226,8 @@ public final class PeerControllers implements AutoCloseable {
         lines.add(CLOCK + " " + clocks.here().toEpochMilli());
         lines.addAll(addresses);
         vantages.here().forEach((vantage, address) -> lines.add(VANTAGE + " " + vantage + " " + address));
+        signIns.ifPresent(
+                shared -> lines.add(SIGN_INS + " " + Base64.getEncoder().encodeToString(shared.own())));
         Optional<Api> api = ownApi.get();
         if (api.isEmpty()) {
             lines.add(STARTING);
@@ -215,7 +258,7 @@ public final class PeerControllers implements AutoCloseable {
         }
     }
 
-    private static PeerState parse(String text) {
+    private PeerState parse(String text) {
         List<InetSocketAddress> servers = new ArrayList<>();
         Map<VantageId, String> vantages = new TreeMap<>();
         Optional<Instant> time = Optional.empty();
@@ -227,6 +270,8 @@ public final class PeerControllers implements AutoCloseable {
                 vantages.put(new VantageId(parts[1]), parts[2]);
             } else if (parts.length == 3 && line.startsWith(CLOCK)) {
                 time = Optional.of(Instant.ofEpochMilli(Long.parseLong(parts[2])));
+            } else if (parts.length == 4 && line.startsWith(SIGN_INS)) {
+                signIns.ifPresent(shared -> shared.fromPeer(Base64.getDecoder().decode(parts[3])));
             } else if (parts.length == 5 && line.startsWith(API)) {
                 api = Optional.of(new Api(
                         new InetSocketAddress(literal(parts[2]), Integer.parseInt(parts[3])),

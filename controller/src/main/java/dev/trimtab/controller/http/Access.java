@@ -1,16 +1,20 @@
 package dev.trimtab.controller.http;
 
 import dev.trimtab.controller.http.Caller.Permission;
+import dev.trimtab.controller.signin.Session;
+import dev.trimtab.controller.signin.SignIn;
 import dev.trimtab.core.port.StoreException;
 import dev.trimtab.operations.audit.AuditEntry;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.ext.web.RoutingContext;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -18,6 +22,24 @@ import org.slf4j.LoggerFactory;
 final class Access {
     private static final Logger LOG = LoggerFactory.getLogger(Access.class);
     private static final String CALLER = "trimtab.caller";
+
+    static final String SESSION_ENDED = "this session has ended; sign in again";
+
+    /** Half of a token's hash identifies it, and keeps links short. */
+    private static final int FINGERPRINT_CHARACTERS = 32;
+
+    /**
+     * Who sent a request, and with what.
+     *
+     * @param fingerprint of the API token; empty for a session
+     * @param session empty for an API token
+     */
+    record Identity(Caller caller, String fingerprint, Optional<Session> session, Instant until) {
+        /** Empty for a token that does not expire. */
+        Optional<Instant> end() {
+            return Optional.of(until).filter(Instant.MAX::isAfter);
+        }
+    }
 
     private final BearerToken singleToken;
     private final List<Optional<Caller.Role>> singleRoles;
@@ -39,6 +61,7 @@ final class Access {
     List<String> troubles() {
         List<String> troubles = new ArrayList<>(ports.troubles().get());
         Optional.of(trouble()).filter(trouble -> !trouble.isEmpty()).ifPresent(troubles::add);
+        troubles.addAll(ports.signIn().troubles());
         return troubles;
     }
 
@@ -53,15 +76,39 @@ final class Access {
 
     /** The caller's name. Available after {@link #check} has accepted the request. */
     static String actor(RoutingContext request) {
-        return Objects.requireNonNull(request.<Caller>get(CALLER), "the request was not checked")
-                .name();
+        return identity(request).caller().name();
+    }
+
+    static Identity identity(RoutingContext request) {
+        return Objects.requireNonNull(request.get(CALLER), "the request was not checked");
+    }
+
+    /** An access drill asks whether a person can act while single sign-on is down. */
+    static void requireWithoutSingleSignOn(RoutingContext request) {
+        if (identity(request)
+                .session()
+                .filter(session -> session.via() == Session.Via.SINGLE_SIGN_ON)
+                .isPresent()) {
+            throw new ApiProblem(
+                    ApiProblem.Code.FORBIDDEN,
+                    "an access drill assumes that single sign-on is down: check in with an API token, a link from"
+                            + " trimtab console, or an emergency account");
+        }
     }
 
     void check(RoutingContext request) {
         String path = Optional.ofNullable(request.request().path()).orElse("/");
-        Optional<Caller> caller = authenticate(request.request().getHeader("Authorization"));
+        Optional<String> token = Optional.ofNullable(request.request().getHeader("Authorization"))
+                .filter(header -> header.regionMatches(true, 0, "Bearer ", 0, 7))
+                .map(header -> header.substring(7).strip());
+        Optional<Identity> identity = token.flatMap(this::authenticate);
+        Optional<Caller> caller = identity.map(Identity::caller);
         if (caller.isEmpty()) {
-            new ApiProblem(ApiProblem.Code.UNAUTHENTICATED, "send the header Authorization: Bearer TOKEN")
+            new ApiProblem(
+                            ApiProblem.Code.UNAUTHENTICATED,
+                            token.filter(SignIn::isSessionToken).isPresent()
+                                    ? SESSION_ENDED
+                                    : "send the header Authorization: Bearer TOKEN")
                     .answer(request.response(), path);
             return;
         }
@@ -76,7 +123,7 @@ final class Access {
         }
         Permission needed = known.orElse(Permission.VIEW);
         if (caller.get().may(needed)) {
-            request.put(CALLER, caller.get());
+            request.put(CALLER, identity.orElseThrow());
             request.next();
             return;
         }
@@ -95,7 +142,7 @@ final class Access {
     void checkLimits(RoutingContext request) {
         String path = Optional.ofNullable(request.request().path()).orElse("/");
         Optional<Permission> needed = permission(request, path).filter(permission -> permission != Permission.VIEW);
-        Caller caller = Objects.requireNonNull(request.get(CALLER), "the request was not checked");
+        Caller caller = identity(request).caller();
         if (needed.isEmpty() || caller.may(needed.get(), ActionLimit.Action.EVERYTHING)) {
             request.next();
             return;
@@ -125,19 +172,62 @@ final class Access {
                 .onComplete(any -> refusal.answer(request.response(), path));
     }
 
-    private Optional<Caller> authenticate(@org.jspecify.annotations.Nullable String authorization) {
-        if (singleToken.admits(authorization)) {
-            return Optional.of(new Caller(
-                    "api-token",
-                    singleRoles.stream()
-                            .flatMap(Optional::stream)
-                            .map(role -> new Caller.Grant(role, ActionLimit.NONE))
-                            .toList()));
+    private Optional<Identity> authenticate(String token) {
+        if (singleToken.admits(token)) {
+            return Optional.of(identity(singleOwner(), TokenList.sha256(token)));
         }
-        return authorization != null && authorization.regionMatches(true, 0, "Bearer ", 0, 7)
-                ? tokenList.flatMap(list -> list.of(
-                        authorization.substring(7).strip(), ports.clock().instant()))
-                : Optional.empty();
+        if (SignIn.isSessionToken(token)) {
+            return ports.signIn().session(token).flatMap(this::identity);
+        }
+        String hash = TokenList.sha256(token);
+        return listed(hash).map(owner -> identity(owner, hash));
+    }
+
+    private static Identity identity(TokenList.Owner owner, String hash) {
+        return new Identity(owner.caller(), hash.substring(0, FINGERPRINT_CHARACTERS), Optional.empty(), owner.until());
+    }
+
+    /** What a session may do now; empty when its API token, its groups or its account give it no role any more. */
+    Optional<Identity> identity(Session session) {
+        List<Caller.Grant> grants = session.via() == Session.Via.LINK
+                ? owner(session.source())
+                        .map(TokenList.Owner::caller)
+                        .filter(caller -> caller.name().equals(session.name()))
+                        .map(Caller::grants)
+                        .orElse(List.of())
+                : everywhere(ports.signIn().roles(session).stream().map(Caller.Role::of));
+        return grants.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        new Identity(new Caller(session.name(), grants), "", Optional.of(session), session.until()));
+    }
+
+    /** The API token with this fingerprint, if it is valid now. */
+    Optional<SignIn.ApiToken> apiToken(String fingerprint) {
+        return owner(fingerprint)
+                .map(owner -> new SignIn.ApiToken(owner.caller().name(), owner.until()));
+    }
+
+    private Optional<TokenList.Owner> owner(String fingerprint) {
+        return singleToken
+                .hash()
+                .filter(hash -> hash.startsWith(fingerprint))
+                .map(hash -> singleOwner())
+                .or(() -> listed(fingerprint));
+    }
+
+    private Optional<TokenList.Owner> listed(String hash) {
+        return tokenList.flatMap(list -> list.of(hash, ports.clock().instant()));
+    }
+
+    private TokenList.Owner singleOwner() {
+        return new TokenList.Owner(new Caller("api-token", everywhere(singleRoles.stream())), Instant.MAX);
+    }
+
+    private static List<Caller.Grant> everywhere(Stream<Optional<Caller.Role>> roles) {
+        return roles.flatMap(Optional::stream)
+                .map(role -> new Caller.Grant(role, ActionLimit.NONE))
+                .toList();
     }
 
     /** Records the refusal. If that fails, the request is refused anyway. */

@@ -49,6 +49,10 @@ final class ApiOperations {
         this.given = given;
         reads(vertx, access);
         writes();
+        SignInRoutes signIn = new SignInRoutes(ports.signIn(), access);
+        answer("session", signIn::session);
+        blocking("signOut", signIn::signOut);
+        answer("createSignInLink", signIn::link);
     }
 
     DrillScheduler drillScheduler() {
@@ -224,7 +228,10 @@ final class ApiOperations {
         drillCommand("pauseDrill", request -> drills.pause(ApiExchange.body(request)));
         drillCommand("resumeDrill", request -> drills.resume());
         drillCommand("approveDrill", request -> drills.approve(ApiExchange.body(request)));
-        drillCommand("checkInDrill", request -> drills.checkIn());
+        drillCommand("checkInDrill", request -> {
+            Access.requireWithoutSingleSignOn(request);
+            return drills.checkIn();
+        });
         drillCommand("addDrillFinding", request -> DrillReports.add(ApiExchange.body(request)));
         drillCommand("closeDrillFinding", request -> DrillReports.close(ApiExchange.body(request)));
         blocking(

@@ -6,6 +6,8 @@ import dev.trimtab.controller.enrol.Enrolling;
 import dev.trimtab.controller.journal.EventJournal;
 import dev.trimtab.controller.notify.NotificationTest;
 import dev.trimtab.controller.recording.ReportTap;
+import dev.trimtab.controller.signin.SignIn;
+import dev.trimtab.core.event.Event;
 import dev.trimtab.core.intervention.Intervention;
 import dev.trimtab.core.name.HostName;
 import dev.trimtab.core.name.SteeredName;
@@ -86,9 +88,16 @@ public record ApiPorts(
         Optional<Predicate<HostName>> publicHosts,
         Optional<Enrolling> enrolling,
         NotificationTest notifications,
+        SignIn signIn,
         Peers peers,
         Runnable wake,
         InstantSource clock) {
+    /** Events that are problems for a while: foreign writes and emergency sign-ins. */
+    List<Event> lastingEvents() {
+        return Stream.concat(journal.foreignWrites(clock.instant()).stream(), signIn.emergencies().stream())
+                .toList();
+    }
+
     /** The newest round. */
     RoundView round() {
         return view.get()

@@ -11,6 +11,7 @@ final class ApiProblem extends RuntimeException {
     enum Code {
         VALIDATION_FAILED(400, "The request is not valid"),
         UNAUTHENTICATED(401, "A bearer token is needed"),
+        SIGN_IN_REFUSED(401, "The sign-in was refused"),
         FORBIDDEN(403, "The token does not allow this"),
         NOT_FOUND(404, "Not found"),
         METHOD_NOT_ALLOWED(405, "This method is not allowed here"),
@@ -25,6 +26,7 @@ final class ApiProblem extends RuntimeException {
         INTERNAL(500, "A bug: please report it"),
         NO_ROUND_YET(503, "The controller has not finished a round yet"),
         STORE_UNAVAILABLE(503, "The store is unavailable"),
+        IDENTITY_PROVIDER_UNAVAILABLE(503, "The identity provider is unavailable"),
         TOO_MANY_STREAMS(503, "Too many event streams are open");
 
         private final int status;
@@ -107,7 +109,7 @@ final class ApiProblem extends RuntimeException {
             response.reset();
             return;
         }
-        if (code == Code.UNAUTHENTICATED) {
+        if (code.status == 401) {
             response.putHeader("WWW-Authenticate", "Bearer realm=\"trimtab\"");
         }
         if (code.status == 503) {

@@ -32,6 +32,11 @@ public final class ApiServer implements AutoCloseable {
     /** Time limit for receiving and answering a request, except streams. */
     static final long REQUEST_MILLIS_MAX = 30_000;
 
+    /** Keys under which a route with smaller limits names them, for the answer to a request that exceeds them. */
+    static final String BODY_LIMIT = "trimtab.bodyLimit";
+
+    static final String TIME_LIMIT = "trimtab.timeLimit";
+
     private static final Logger LOG = LoggerFactory.getLogger(ApiServer.class);
 
     private final Vertx vertx;
@@ -124,6 +129,7 @@ public final class ApiServer implements AutoCloseable {
         router.get("/v1/openapi.json").handler(request -> ApiExchange.json(request, 200, contract.json()));
         new StatusRoutes(vertx, ports).into(router);
         enrol(router);
+        new SignInRoutes(ports.signIn(), access).withoutToken(router, this::begin);
         router.route("/v1/*").handler(access::check);
         router.route("/v1/*").handler(ApiExchange.guarded(this::begin));
         operations.serve(router, contract(ApiContract.Operation::streams));
@@ -205,8 +211,9 @@ public final class ApiServer implements AutoCloseable {
         String detail = switch (code) {
             case NOT_FOUND -> "this path does not exist; GET /v1/openapi.json lists all paths";
             case METHOD_NOT_ALLOWED -> request.request().method() + " is not supported at this path";
-            case BODY_TOO_LARGE -> "the body may have at most " + BODY_BYTES_MAX + " bytes";
-            case REQUEST_TIMEOUT -> "a request may take at most " + REQUEST_MILLIS_MAX / 1000 + " s";
+            case BODY_TOO_LARGE -> "the body may have at most " + request.get(BODY_LIMIT, BODY_BYTES_MAX) + " bytes";
+            case REQUEST_TIMEOUT ->
+                "a request may take at most " + request.get(TIME_LIMIT, REQUEST_MILLIS_MAX) / 1000 + " s";
             case INTERNAL -> "the controller's log has the details";
             default -> "the request is malformed";
         };

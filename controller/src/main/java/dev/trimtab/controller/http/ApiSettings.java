@@ -3,6 +3,8 @@ package dev.trimtab.controller.http;
 import dev.trimtab.link.TlsFiles;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -19,4 +21,8 @@ public record ApiSettings(
         Path tokenFile,
         String tokenRoles,
         Optional<Path> tokenList,
-        Optional<TlsFiles.Settings> tls) {}
+        Optional<TlsFiles.Settings> tls) {
+    /** The words of all roles. */
+    public static final List<String> ROLES =
+            Arrays.stream(Caller.Role.values()).map(Caller.Role::word).toList();
+}

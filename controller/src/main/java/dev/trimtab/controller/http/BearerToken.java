@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.security.MessageDigest;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The API's bearer token, from a file that is read again when it changes. Never printed. */
@@ -35,12 +36,16 @@ final class BearerToken {
                         + CHARACTERS_MIN + " are needed";
     }
 
-    /** Whether a request's {@code Authorization} header carries the token, in constant time. */
-    synchronized boolean admits(@Nullable String authorization) {
-        if (!trouble().isEmpty() || authorization == null || !authorization.regionMatches(true, 0, "Bearer ", 0, 7)) {
-            return false;
-        }
-        return MessageDigest.isEqual(secret, authorization.substring(7).strip().getBytes(StandardCharsets.UTF_8));
+    /** Whether a request has this token, in constant time. */
+    synchronized boolean admits(String token) {
+        return trouble().isEmpty() && MessageDigest.isEqual(secret, token.getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** The token's hash as a token list has it; empty while the file has a problem. */
+    synchronized Optional<String> hash() {
+        return trouble().isEmpty()
+                ? Optional.of(TokenList.sha256(new String(secret, StandardCharsets.UTF_8)))
+                : Optional.empty();
     }
 
     private void refresh() throws IOException {

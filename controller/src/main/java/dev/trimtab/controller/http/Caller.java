@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * The owner of an API token.
+ * The owner of an API token or of a session.
  *
  * @param name the name in the audit
  * @param grants what the token may do; they add up

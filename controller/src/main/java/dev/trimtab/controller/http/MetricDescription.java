@@ -81,6 +81,10 @@ record MetricDescription(String name, String labels, String meaning) {
                     "trimtab_clock_ahead_seconds",
                     "",
                     "How far this controller's clock is ahead of most other machines; 0 below 2 min"),
+            of(
+                    "trimtab_emergency_sign_ins",
+                    "",
+                    "Sign-ins with an emergency account in the last hour, at any controller"),
             of("trimtab_store_up", "", "1: the store accepts writes"),
             of("trimtab_store_writes_total", "", "Transactions in the store"),
             of("trimtab_store_failures_total", "", "Failed transactions in the store"),

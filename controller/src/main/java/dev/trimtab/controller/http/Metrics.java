@@ -3,6 +3,7 @@ package dev.trimtab.controller.http;
 import com.github.benmanes.caffeine.cache.stats.CacheStats;
 import dev.trimtab.cache.Caches;
 import dev.trimtab.controller.cluster.ZoneSyncErrors;
+import dev.trimtab.controller.signin.SignIn;
 import dev.trimtab.core.event.Event;
 import dev.trimtab.core.health.Verdict;
 import dev.trimtab.core.intervention.Intervention;
@@ -166,6 +167,16 @@ public final class Metrics implements EventSink {
                     .tags("kind", kind.word())
                     .register(registry);
         }
+    }
+
+    /** Adds a gauge for the use of emergency accounts. */
+    public void watch(SignIn signIn) {
+        Gauge.builder(
+                        "trimtab.emergency.sign.ins",
+                        signIn,
+                        watched -> watched.emergencies().size())
+                .strongReference(true)
+                .register(registry);
     }
 
     /** Adds a gauge for the error of this controller's clock. */

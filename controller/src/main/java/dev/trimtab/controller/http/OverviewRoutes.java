@@ -127,8 +127,7 @@ final class OverviewRoutes {
     }
 
     private Survey survey(RoundView round, StoreState store, Instant now) {
-        StatusSummary summary =
-                StatusSummary.of(round, ports.journal().foreignWrites(now), store, access.troubles(), now);
+        StatusSummary summary = StatusSummary.of(round, ports.lastingEvents(), store, access.troubles(), now);
         JsonObject overview = StatusJson.withConnections(
                 StatusJson.overview(
                                 round,

@@ -49,13 +49,21 @@ final class TokenList {
         return trouble;
     }
 
-    /** The owner of a token. Hashes are compared in constant time. */
-    synchronized Optional<Caller> of(String token, Instant now) {
+    /** The owner of a token, and when its last line expires. */
+    record Owner(Caller caller, Instant until) {}
+
+    /**
+     * The owner of a token. Hashes are compared in constant time.
+     *
+     * @param hash the token's hash, or the beginning of it that a session contains
+     */
+    synchronized Optional<Owner> of(String hash, Instant now) {
         refresh();
-        byte[] hash = sha256(token).getBytes(StandardCharsets.US_ASCII);
         List<Token> found = new ArrayList<>();
         for (Token known : tokens) {
-            if (MessageDigest.isEqual(known.hash().getBytes(StandardCharsets.US_ASCII), hash)
+            if (MessageDigest.isEqual(
+                            known.hash().substring(0, hash.length()).getBytes(StandardCharsets.US_ASCII),
+                            hash.getBytes(StandardCharsets.US_ASCII))
                     && now.isBefore(known.until())) {
                 found.add(known);
             }
@@ -64,12 +72,10 @@ final class TokenList {
             return Optional.empty();
         }
         String name = found.getLast().name();
-        return Optional.of(new Caller(
-                name,
-                found.stream()
-                        .filter(one -> one.name().equals(name))
-                        .map(Token::grant)
-                        .toList()));
+        found.removeIf(one -> !one.name().equals(name));
+        return Optional.of(new Owner(
+                new Caller(name, found.stream().map(Token::grant).toList()),
+                found.stream().map(Token::until).max(Instant::compareTo).orElseThrow()));
     }
 
     private void refresh() {
@@ -172,7 +178,7 @@ final class TokenList {
         }
     }
 
-    private static String sha256(String token) {
+    static String sha256(String token) {
         try {
             return HexFormat.of()
                     .formatHex(MessageDigest.getInstance("SHA-256").digest(token.getBytes(StandardCharsets.UTF_8)));

@@ -15,6 +15,7 @@ import dev.trimtab.operations.drill.DrillRun;
 import dev.trimtab.operations.port.NoticeStore;
 import dev.trimtab.operations.port.NoticeStore.State;
 import dev.trimtab.operations.status.ActiveAlerts;
+import dev.trimtab.operations.status.EmergencySignIns;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.time.Duration;
@@ -62,15 +63,20 @@ public final class Notifier implements NotificationTest, AutoCloseable {
     private final InstantSource clock;
     private Optional<Term> term = Optional.empty();
 
+    /** What this controller has sent while none led. */
+    private AlertState sentAlone = AlertState.EMPTY;
+
     /**
      * The inputs of the notifier.
      *
-     * @param foreignWrites events of {@link ActiveAlerts#foreign} kinds, the oldest first
+     * @param events foreign writes ({@link ActiveAlerts#foreign}) and emergency sign-ins, each the oldest first
+     * @param withoutLeader the emergency sign-ins at this controller; empty while another controller leads
      */
     public record Sources(
             Supplier<Optional<RoundView>> view,
             Supplier<List<DrillRun>> drills,
-            Supplier<List<Event>> foreignWrites,
+            Supplier<List<Event>> events,
+            Supplier<Optional<List<Event>>> withoutLeader,
             NoticeStore store) {}
 
     /** Counts notifications by result. */
@@ -205,8 +211,10 @@ public final class Notifier implements NotificationTest, AutoCloseable {
         Optional<RoundView> round = sources.view().get().filter(view -> leads(view, now));
         if (round.isEmpty()) {
             endTerm();
+            notifyAlone(now);
             return;
         }
+        sentAlone = AlertState.EMPTY;
         Term current = termOf(round.get().lease().map(Leadership.Lease::fence).orElse(0L), now);
         if (current.stored.isEmpty()) {
             readStored(current, now);
@@ -220,13 +228,29 @@ public final class Notifier implements NotificationTest, AutoCloseable {
                         ActiveAlerts.of(
                                 round.get(),
                                 sources.drills().get(),
-                                sources.foreignWrites().get(),
+                                sources.events().get(),
                                 current.since),
                         now);
         current.board = Optional.of(step.state());
         routes.forEach(route -> route.enqueue(step.notifications(), now));
         alertmanagers.forEach(route -> route.update(step.state().lasting(), now));
         keep(current, step);
+    }
+
+    /**
+     * Emergency accounts are used in outages, in which there may be no leader. So the controller at which a person signed in
+     * sends that alarm itself. A later leader sends it once more, and its end.
+     */
+    private void notifyAlone(Instant now) {
+        Optional<List<Event>> signIns = sources.withoutLeader().get();
+        if (signIns.isPresent()) {
+            AlertState.Step step = sentAlone.next(EmergencySignIns.alerts(signIns.get()), now);
+            sentAlone = step.state();
+            routes.forEach(route -> route.enqueue(step.notifications(), now));
+            alertmanagers.forEach(route -> route.update(step.state().lasting(), now));
+        } else {
+            alertmanagers.forEach(AlertmanagerRoute::clear);
+        }
     }
 
     /** If the control loop hangs, this controller leads only until the lease of the last round ends. */

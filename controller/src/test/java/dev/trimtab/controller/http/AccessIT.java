@@ -21,6 +21,8 @@ class AccessIT extends AgainstRunningApi {
     /** The responses of these operations never end. */
     private static final Set<String> STREAMS = Set.of("/v1/events/stream", "/v1/reports/stream");
 
+    private static final Set<String> WITHOUT_TOKEN = Set.of("/v1/sign-in", "/v1/sign-in/requests", "/v1/sessions");
+
     private HttpResponse<String> as(String token, String method, String path) throws Exception {
         HttpRequest request = request(path)
                 .setHeader("Authorization", "Bearer " + token)
@@ -43,6 +45,9 @@ class AccessIT extends AgainstRunningApi {
                 continue;
             }
             for (var operation : path.getValue().properties()) {
+                if (WITHOUT_TOKEN.contains(path.getKey())) {
+                    continue;
+                }
                 Permission needed =
                         Permission.of(operation.getValue().path("x-permission").asText());
                 String method = operation.getKey().toUpperCase(Locale.ROOT);
@@ -83,6 +88,10 @@ class AccessIT extends AgainstRunningApi {
         JsonNode paths = JSON.readTree(get("/v1/openapi.json").body()).path("paths");
         List<String> wrong = new ArrayList<>();
         for (var path : paths.properties()) {
+            // Signing in and out changes no name.
+            if (path.getKey().matches("/v1/(sign-in|session).*")) {
+                continue;
+            }
             if (!path.getKey().startsWith("/v1/") || STREAMS.contains(path.getKey())) {
                 continue;
             }

@@ -355,6 +355,7 @@ class ApiServerIT extends AgainstRunningApi {
                     Optional.empty(),
                     Optional.empty(),
                     new RunningApi.FakeNotifications(api.done),
+                    api.signIn,
                     ApiPorts.Peers.NONE,
                     () -> {},
                     api.now::get);

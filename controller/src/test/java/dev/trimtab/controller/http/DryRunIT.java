@@ -131,7 +131,9 @@ class DryRunIT extends AgainstRunningApi {
                 for (var operation : path.getValue().properties()) {
                     String id = operation.getValue().path("operationId").asText();
                     if (operation.getKey().equals("get")
-                            || !operation.getValue().has("x-permission")) {
+                            || !operation.getValue().has("x-permission")
+                            // These concern only the caller's own access.
+                            || List.of("createSignInLink", "signOut").contains(id)) {
                         continue;
                     }
                     token = operation.getValue().path("x-permission").asText().equals("configure")

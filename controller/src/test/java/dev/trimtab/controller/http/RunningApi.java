@@ -1,6 +1,7 @@
 package dev.trimtab.controller.http;
 
 import dev.trimtab.config.SpecReader;
+import dev.trimtab.controller.cluster.ClusterMac;
 import dev.trimtab.controller.cluster.EvidenceStore;
 import dev.trimtab.controller.cluster.PeerControllers;
 import dev.trimtab.controller.enrol.Enrolling;
@@ -9,6 +10,8 @@ import dev.trimtab.controller.http.ApiPorts.ApiConfiguration;
 import dev.trimtab.controller.journal.EventJournal;
 import dev.trimtab.controller.notify.NotificationTest;
 import dev.trimtab.controller.recording.ReportTap;
+import dev.trimtab.controller.signin.SignIn;
+import dev.trimtab.controller.signin.SignInSettings;
 import dev.trimtab.core.event.Event;
 import dev.trimtab.core.intervention.Intervention;
 import dev.trimtab.core.name.HostName;
@@ -20,6 +23,7 @@ import dev.trimtab.core.records.Snapshot;
 import dev.trimtab.core.safety.Decision;
 import dev.trimtab.core.status.NameView;
 import dev.trimtab.core.status.RoundView;
+import dev.trimtab.http.Proxies;
 import dev.trimtab.link.TlsFiles;
 import dev.trimtab.link.message.ProbeRequest;
 import dev.trimtab.link.message.TargetSample;
@@ -44,6 +48,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -102,6 +108,7 @@ public final class RunningApi implements AutoCloseable {
 
     private final Vertx vertx = Vertx.vertx();
     private final ApiServer server;
+    final SignIn signIn;
 
     public final List<EvidenceStore.Shown> shown = new CopyOnWriteArrayList<>();
     public final AtomicReference<Map<TargetId, List<TargetSample>>> samples = new AtomicReference<>(Map.of());
@@ -160,6 +167,18 @@ public final class RunningApi implements AutoCloseable {
             Function<Enrolling.Keys, Optional<Enrolling.Keys>> stored)
             throws IOException {
         tokenFile = Files.writeString(directory.resolve("token"), TOKEN + "\n");
+        signIn = new SignIn(
+                signInSettings(directory),
+                new SignIn.Ports(
+                        ClusterMac.forSingleController(directory.resolve("cluster.key")),
+                        directory,
+                        audit,
+                        journal,
+                        () -> {},
+                        vertx,
+                        Proxies.NONE,
+                        now::get));
+        metrics.watch(signIn);
         server = new ApiServer(
                 vertx,
                 new ApiSettings(LOOPBACK, tokenFile, "operator", Optional.of(tokenList(directory)), tls),
@@ -190,6 +209,7 @@ public final class RunningApi implements AutoCloseable {
                         statusPage,
                         issuer.map(one -> new Enrolling(one, stored.apply(enrolled), Optional.empty())),
                         new FakeNotifications(done),
+                        signIn,
                         new ApiPorts.Peers(leader::get, neededForDns::get),
                         wakes::incrementAndGet,
                         now::get));
@@ -198,6 +218,21 @@ public final class RunningApi implements AutoCloseable {
                 (tls.isPresent() ? "https://localhost:" : "http://127.0.0.1:") + listening.port();
             case ApiServer.Start.Refused refused -> throw new IllegalStateException(refused.sentence());
         };
+    }
+
+    /** From the variables in the file {@code sign-in.properties} of the folder, if a test has written one. */
+    private static SignInSettings signInSettings(Path directory) throws IOException {
+        Path file = directory.resolve("sign-in.properties");
+        Map<String, String> variables = new HashMap<>();
+        for (String line : Files.exists(file) ? Files.readAllLines(file) : List.<String>of()) {
+            variables.put(line.split("=", 2)[0], line.split("=", 2)[1]);
+        }
+        List<String> problems = new ArrayList<>();
+        SignInSettings settings = SignInSettings.read(variables, ApiSettings.ROLES, problems);
+        if (!problems.isEmpty()) {
+            throw new IllegalArgumentException(problems.toString());
+        }
+        return settings;
     }
 
     /** A new one, as after a restart. */
@@ -422,6 +457,7 @@ public final class RunningApi implements AutoCloseable {
     @Override
     public void close() {
         server.close();
+        signIn.close();
         vertx.close().toCompletionStage().toCompletableFuture().join();
     }
 }

@@ -26,6 +26,8 @@ final class Leader implements AutoCloseable {
     static final Duration TIMEOUT = Duration.ofSeconds(5);
 
     final List<Event> events = new CopyOnWriteArrayList<>();
+    /** Emergency sign-ins at this controller. */
+    final List<Event> signIns = new CopyOnWriteArrayList<>();
     /** Notifications by route and result. */
     final Map<String, Integer> counted = new ConcurrentHashMap<>();
 
@@ -39,7 +41,12 @@ final class Leader implements AutoCloseable {
         notifier = new Notifier(
                 receivers,
                 new Notifier.Network(vertx, Proxies.NONE),
-                new Notifier.Sources(() -> Optional.of(now(clock.instant())), List::of, List::of, store),
+                new Notifier.Sources(
+                        () -> Optional.of(now(clock.instant())),
+                        List::of,
+                        () -> List.copyOf(signIns),
+                        () -> Optional.of(List.copyOf(signIns)),
+                        store),
                 events::add,
                 (route, outcome, count) -> counted.merge(route + " " + outcome, count, Integer::sum),
                 clock,

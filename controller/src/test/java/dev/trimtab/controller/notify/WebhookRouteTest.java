@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimtab.core.event.Event;
 import dev.trimtab.operations.fake.MemoryNotices;
+import dev.trimtab.operations.status.EmergencySignIns;
 import io.netty.pkitesting.CertificateBuilder;
 import io.netty.pkitesting.X509Bundle;
 import io.vertx.core.json.JsonObject;
@@ -80,6 +81,21 @@ class WebhookRouteTest {
 
     private List<String> phases() {
         return receiver.taken.stream().map(Receiver.Received::phase).toList();
+    }
+
+    @Test
+    void an_emergency_sign_in_is_sent_without_a_leader_and_a_later_leader_ends_it() throws Exception {
+        try (Leader controller = leader(0)) {
+            controller.signIns.add(EmergencySignIns.event(
+                    "s1", "emergency:safe", "the IdP is down", now.get().plus(EmergencySignIns.SESSION)));
+            Leader.await().until(() -> phases().equals(List.of("begun")));
+
+            controller.leads(1);
+            Leader.await().until(() -> phases().equals(List.of("begun", "begun")));
+            controller.signIns.clear();
+            Leader.await().until(() -> phases().equals(List.of("begun", "begun", "ended")));
+            assertThat(receiver.taken.getFirst().toString()).contains("emergency:safe", "the IdP is down");
+        }
     }
 
     @Test

@@ -131,6 +131,7 @@ public record Event(
                 "name.retired", Severity.NOTICE, "The records of a name that is no longer configured were removed"),
         RECORDS_ADOPTED("records.adopted", Severity.NOTICE, "An operator replaced existing records of another owner"),
         RECORDS_RESTORED("records.restored", Severity.NOTICE, "An operator put back the records that were replaced"),
+        EMERGENCY_SIGN_IN("sign-in.emergency", Severity.ALARM, "A person signed in with an emergency account"),
         LEADERSHIP_GAINED("system.leader-gained", Severity.NOTICE, "This controller leads now"),
         LEADERSHIP_LOST("system.leader-lost", Severity.ALARM, "This controller no longer leads"),
         STORE_LOST(

@@ -51,6 +51,8 @@ public record Alert(Kind kind, String subject, Instant since, int names, String 
         ERRORS("errors", Event.Severity.WARNING, Duration.ofMinutes(10), Sentence.FAIL_NO_LONGER),
         /** Another writer changes our records. */
         EXTERNAL_CHANGE("external-change", Event.Severity.WARNING, Duration.ZERO, Sentence.OURS_AGAIN),
+        /** A person has signed in with an emergency account. The subject is the session. */
+        EMERGENCY_SIGN_IN("emergency-sign-in", Event.Severity.ALARM, Duration.ZERO, Sentence.ENDED),
         DRILL("drill", Event.Severity.NOTICE, Duration.ZERO, Sentence.ENDED),
         /**
          * Shown in lists of active alerts only: the notification about the end of the drill reports the failure

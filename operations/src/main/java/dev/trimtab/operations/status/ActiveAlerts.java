@@ -79,7 +79,8 @@ public final class ActiveAlerts {
 
     /**
      * @param drills running drills, and the newest that ended
-     * @param events foreign writes ({@link #foreign}) of the last {@link #WRITTEN_OVER}, the oldest first
+     * @param events foreign writes ({@link #foreign}) of the last {@link #WRITTEN_OVER}, the oldest first, and {@link
+     *     EmergencySignIns} whose hour lasts
      * @param since when this controller became leader; it may not know about earlier foreign writes
      */
     public static ObservedAlerts of(RoundView round, List<DrillRun> drills, List<Event> events, Instant since) {
@@ -88,6 +89,7 @@ public final class ActiveAlerts {
         found.missingRecords();
         found.errors();
         found.checkOtherWriters(since);
+        found.lasting.putAll(EmergencySignIns.alerts(events).lasting());
         drills.stream().filter(run -> !run.real()).forEach(found::drill);
         return new ObservedAlerts(found.lasting, found.over, found.unclear);
     }
@@ -117,6 +119,7 @@ public final class ActiveAlerts {
         blindness();
         testWrites();
         foreignWrites(events);
+        problems.addAll(EmergencySignIns.problems(events));
         FullCdns.of(round, impacts).stream()
                 .collect(Collectors.groupingBy(ActiveProblem::subject, TreeMap::new, Collectors.toList()))
                 .forEach((cdn, full) -> raise(Kind.OVERLOADED, cdn, full));

@@ -70,6 +70,8 @@ public record ActiveProblem(
         EXTERNAL_CHANGE("external-change"),
         /** A provider does not hold the newest plan. */
         PROVIDER_BEHIND("provider-behind"),
+        /** A person has signed in with an emergency account. */
+        EMERGENCY_SIGN_IN("emergency-sign-in"),
         /** Users were moved away from a CDN. */
         FAILOVER("failover"),
         /** A target is not healthy, and no failover concerns it. */

@@ -147,6 +147,7 @@ public enum Sentence {
     FOLLOWS("Another controller moves users; this one stands by: {leader}"),
     STORE_UNAVAILABLE(
             "The store has been unavailable since {since}, so new drains, pins, freezes and approvals are refused: {reason}"),
+    EMERGENCY_SIGN_IN("Emergency sign-in as {account}: {reason}"),
     NO_NAMES("No name is configured"),
     NO_TARGET_WORKS("No target of any name is known to work{reason}"),
     NO_PROVIDER_WRITES("No provider of a working name accepts writes"),

@@ -1,0 +1,195 @@
+package dev.trimtab.controller.http;
+
+import dev.trimtab.controller.signin.Session;
+import dev.trimtab.controller.signin.SignIn;
+import dev.trimtab.core.event.PrintableText;
+import dev.trimtab.result.ApiFailure;
+import dev.trimtab.result.Result;
+import io.vertx.core.json.JsonObject;
+import io.vertx.ext.web.Router;
+import io.vertx.ext.web.RoutingContext;
+import io.vertx.ext.web.handler.BodyHandler;
+import io.vertx.ext.web.handler.TimeoutHandler;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/** The operations with which people sign in and out. */
+final class SignInRoutes {
+    /** Some identity providers have codes of 2 KB. */
+    static final int BYTES_MAX = 8 * 1024;
+
+    /** Longer than the three requests to the identity provider that one sign-in can need. */
+    private static final long REQUEST_MILLIS_MAX = 20_000;
+
+    /** Slows down a client that guesses passwords, and hides why it was refused. A timer waits, not a thread. */
+    private static final long EMERGENCY_REFUSAL_MILLIS = 1_000;
+
+    private final SignIn signIn;
+    private final Access access;
+
+    SignInRoutes(SignIn signIn, Access access) {
+        this.signIn = signIn;
+        this.access = access;
+    }
+
+    /**
+     * The operations that need no token.
+     *
+     * @param begin checks a request against the contract
+     */
+    void withoutToken(Router router, Consumer<RoutingContext> begin) {
+        router.get("/v1/sign-in").handler(ApiExchange.guarded(begin::accept)).handler(this::ways);
+        for (String path : List.of("/v1/sign-in/requests", "/v1/sessions")) {
+            router.post(path).handler(TimeoutHandler.create(REQUEST_MILLIS_MAX, 408));
+            router.post(path).handler(ApiExchange.guarded(request -> {
+                request.put(ApiServer.BODY_LIMIT, BYTES_MAX).put(ApiServer.TIME_LIMIT, REQUEST_MILLIS_MAX);
+                begin.accept(request);
+            }));
+            router.post(path).handler(ApiExchange::requireJson);
+            router.post(path).handler(BodyHandler.create(false).setBodyLimit(BYTES_MAX));
+        }
+        router.post("/v1/sign-in/requests").handler(request -> apart(request, this::redirect));
+        router.post("/v1/sessions").handler(request -> apart(request, this::create));
+    }
+
+    /** Callers without a token must not occupy the worker threads that drains need. */
+    private static void apart(RoutingContext request, Consumer<RoutingContext> function) {
+        Thread.startVirtualThread(() -> ApiExchange.guarded(function::accept).handle(request));
+    }
+
+    private void ways(RoutingContext request) {
+        ApiExchange.json(
+                request,
+                200,
+                new ApiJson()
+                        .putIfPresent(
+                                "singleSignOn",
+                                signIn.provider()
+                                        .map(provider -> new JsonObject()
+                                                .put("provider", provider.host())
+                                                .put("reachable", provider.reachable())
+                                                .put("sentence", provider.sentence())))
+                        .put("emergency", signIn.hasEmergencyAccounts())
+                        .json());
+    }
+
+    private void redirect(RoutingContext request) {
+        SignIn.Redirect redirect =
+                granted(signIn.redirect(ApiExchange.body(request).getString("redirectUri")));
+        ApiExchange.json(
+                request, 200, new JsonObject().put("url", redirect.url()).put("pending", redirect.pending()));
+    }
+
+    private void create(RoutingContext request) {
+        JsonObject body = ApiExchange.body(request);
+        Set<String> fields = new HashSet<>(body.fieldNames());
+        if (fields.equals(Set.of("link"))) {
+            created(request, signIn.withLink(body.getString("link"), access::apiToken));
+        } else if (fields.equals(Set.of("code", "state", "pending"))) {
+            created(
+                    request,
+                    signIn.withCode(body.getString("code"), body.getString("state"), body.getString("pending")));
+        } else if (fields.containsAll(Set.of("account", "password"))
+                && Set.of("account", "password", "reason", "oneTimeCode").containsAll(fields)) {
+            emergency(request, body);
+        } else {
+            throw new ApiProblem(
+                    ApiProblem.Code.VALIDATION_FAILED,
+                    "send either link; or code, state and pending; or account, password and reason");
+        }
+    }
+
+    private void emergency(RoutingContext request, JsonObject body) {
+        String reason = PrintableText.line(body.getString("reason", "")).strip();
+        if (reason.isEmpty() || reason.length() > RequestBody.REASON_CHARACTERS_MAX) {
+            throw ApiProblem.invalid(
+                    "/reason", "must say why, in at most " + RequestBody.REASON_CHARACTERS_MAX + " characters");
+        }
+        Result<Session> result = signIn.withEmergencyAccount(
+                body.getString("account"), body.getString("password"), body.getString("oneTimeCode", ""), reason);
+        if (result.failure().isEmpty()) {
+            created(request, result);
+        } else {
+            request.vertx()
+                    .setTimer(
+                            EMERGENCY_REFUSAL_MILLIS,
+                            timer -> ApiExchange.guarded(later -> created(later, result))
+                                    .handle(request));
+        }
+    }
+
+    private void created(RoutingContext request, Result<Session> result) {
+        Session session = granted(result);
+        Access.Identity identity = access.identity(session)
+                .orElseThrow(() -> new ApiProblem(ApiProblem.Code.SIGN_IN_REFUSED, Access.SESSION_ENDED));
+        ApiExchange.json(request, 201, json(identity).put("token", signIn.token(session)));
+    }
+
+    private static <T> T granted(Result<T> result) {
+        return switch (result) {
+            case Result.Success(T value) -> value;
+            case Result.Failure(ApiFailure why) ->
+                throw new ApiProblem(
+                        why.is(ApiFailure.Kind.WRONG_KEY)
+                                ? ApiProblem.Code.SIGN_IN_REFUSED
+                                : why.is(ApiFailure.Kind.REFUSED)
+                                        ? ApiProblem.Code.VALIDATION_FAILED
+                                        : ApiProblem.Code.IDENTITY_PROVIDER_UNAVAILABLE,
+                        why.message());
+        };
+    }
+
+    void session(RoutingContext request) {
+        ApiExchange.json(request, 200, json(Access.identity(request)));
+    }
+
+    private static JsonObject json(Access.Identity identity) {
+        Caller caller = identity.caller();
+        return new ApiJson()
+                .put("name", caller.name())
+                .put(
+                        "via",
+                        identity.session().map(session -> session.via().word()).orElse("token"))
+                .put(
+                        "roles",
+                        caller.grants().stream()
+                                .map(grant -> grant.role().word())
+                                .distinct())
+                .put(
+                        "permissions",
+                        Arrays.stream(Caller.Permission.values())
+                                .filter(caller::may)
+                                .map(Caller.Permission::word))
+                .putIfPresent("until", identity.end())
+                .json();
+    }
+
+    /** Blocks. */
+    void signOut(RoutingContext request) {
+        signIn.signOut(Access.identity(request)
+                .session()
+                .orElseThrow(() -> new ApiProblem(
+                        ApiProblem.Code.CONFLICT, "an API token cannot sign out; remove it from its file instead")));
+        request.response().setStatusCode(204).end();
+    }
+
+    void link(RoutingContext request) {
+        Access.Identity identity = Access.identity(request);
+        if (identity.session().isPresent()) {
+            throw new ApiProblem(
+                    ApiProblem.Code.FORBIDDEN,
+                    "only an API token can create a link: a session must not prolong itself");
+        }
+        SignIn.Link link = signIn.link(identity.caller().name(), identity.fingerprint());
+        ApiExchange.json(
+                request,
+                201,
+                new ApiJson()
+                        .put("link", link.secret())
+                        .put("until", link.until())
+                        .json());
+    }
+}
