@@ -49,13 +49,14 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Carries out the stored drills of kind {@code canary-record} while this controller leads: one at a time, on a thread
  * of its own. Its calls have ordinary priority, so they never take the calls that are reserved for failovers. The test
- * record has no plan, so it uses no change budget.
+ * record has no plan, so it uses no change budget. A run ends with its leader, and the next one removes the record.
  */
 final class CanaryDrills implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(CanaryDrills.class);
@@ -84,14 +85,32 @@ final class CanaryDrills implements AutoCloseable {
             OperatorWrites writes,
             EventSink events,
             InstantSource clock,
-            String owner) {}
+            String owner) {
+        /** The same for every run, so that the next leader finds what a killed one has left. */
+        SteeredName testName(String zone) {
+            // Without an underscore, because BIND refuses addresses at such names.
+            return SteeredName.of(
+                    "trimtab-drill-" + owner.substring(0, Math.min(OWNER_CHARACTERS, owner.length())) + "." + zone);
+        }
+    }
+
+    /** A run under one lease. */
+    private record Holder(String run, long fence) {}
 
     private final Ports ports;
+    private final CanaryCleanup cleanup;
     private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().name("canary-drills").factory());
 
+    /** The run that this controller began last. */
+    private Optional<Holder> holder = Optional.empty();
+
+    /** The run after which {@link #cleanup} looks for test records. */
+    private Optional<Holder> cleanedFor = Optional.empty();
+
     CanaryDrills(Ports ports) {
         this.ports = ports;
+        this.cleanup = new CanaryCleanup(ports);
     }
 
     void start() {
@@ -109,22 +128,48 @@ final class CanaryDrills implements AutoCloseable {
         }
     }
 
-    /** Carries out the oldest run that has not ended, also one that an earlier leader has begun. Blocks. */
+    /** Removes what an earlier run has left, and carries out the oldest run that has not ended. Blocks. */
     void runNext() {
-        Optional<DrillRun> next = ports.runs().all().stream()
-                .filter(run -> run.drill() instanceof Drill.CanaryRecord && run.running())
-                .findFirst();
-        if (next.isPresent() && ports.writes().withoutLease().isEmpty()) {
-            ports.view().get().ifPresent(round -> new Attempt(next.get()).run(round));
+        Optional<Leadership.Lease> lease = ports.writes().leadership().lease();
+        Optional<RoundView> round = ports.view().get();
+        if (lease.isEmpty() || round.isEmpty() || ports.writes().withoutLease().isPresent()) {
+            return;
         }
+        long fence = lease.get().fence();
+        // Also for a run that has ended: an abort is stored before the record is removed.
+        runs().filter(CanaryDrills::begun)
+                .reduce((older, newer) -> newer)
+                .ifPresent(run -> cleanUp(run, new Holder(run.id(), fence), round.get()));
+        runs().filter(DrillRun::running)
+                .findFirst()
+                .ifPresent(run -> new Attempt(run, new Holder(run.id(), fence)).run(round.get()));
     }
 
-    /** The same for every run, so that the next one finds what a killed controller has left. */
-    private SteeredName testName(String zone) {
-        String owner = ports.owner();
-        // Without an underscore, because BIND refuses addresses at such names.
-        return SteeredName.of(
-                "trimtab-drill-" + owner.substring(0, Math.min(OWNER_CHARACTERS, owner.length())) + "." + zone);
+    private Stream<DrillRun> runs() {
+        return ports.runs().all().stream().filter(run -> run.drill() instanceof Drill.CanaryRecord);
+    }
+
+    /** Whether a leader may have written the test record. It stores the shares before that. */
+    private static boolean begun(DrillRun run) {
+        return !run.during().isEmpty();
+    }
+
+    private void cleanUp(DrillRun run, Holder me, RoundView round) {
+        if (!cleanedFor.equals(Optional.of(me))) {
+            cleanedFor = Optional.of(me);
+            cleanup.startOver();
+        }
+        List<ProviderId> removed = new ArrayList<>();
+        cleanup.run(round.spec(), removed::add);
+        List<DrillRun.Entry> entries = removed.stream()
+                .map(provider -> "provider " + provider + ": the leader removed the test record that was left")
+                .filter(sentence -> run.timeline().stream()
+                        .noneMatch(entry -> entry.sentence().equals(sentence)))
+                .map(sentence -> new DrillRun.Entry(now(), sentence))
+                .toList();
+        if (!entries.isEmpty()) {
+            store(run, stored -> CanaryCourse.noted(stored, entries, now()));
+        }
     }
 
     /** Whether users are on a failing CDN, or the plan that moves them waits for a provider. */
@@ -136,6 +181,30 @@ final class CanaryDrills implements AutoCloseable {
                                         .filter(status -> status.state() != SyncStatus.State.BLOCKED)
                                         .anyMatch(status -> status.generation().compareTo(plan.generation()) < 0)))
                 .isPresent();
+    }
+
+    /** Returns whether the change is stored. */
+    private boolean store(DrillRun known, UnaryOperator<DrillRun> change) {
+        for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
+            DrillRun run = stored(known).orElse(known);
+            DrillRun next = change.apply(run);
+            if (ports.runs().put(next)) {
+                if (!run.ended() && (next.ended() || !begun(run))) {
+                    ports.events().accept(next.event(next.eventAfter(run), now()));
+                }
+                return true;
+            }
+        }
+        LOG.warn("Drill run {} was changed concurrently {} times, so a step is not stored", known.id(), ATTEMPTS);
+        return false;
+    }
+
+    private Optional<DrillRun> stored(DrillRun known) {
+        return runs().filter(run -> run.id().equals(known.id())).findFirst();
+    }
+
+    private Instant now() {
+        return ports.clock().instant();
     }
 
     @Override
@@ -154,16 +223,18 @@ final class CanaryDrills implements AutoCloseable {
     /** One run, as far as this leader gets. */
     private final class Attempt {
         private final DrillRun requested;
+        private final Holder me;
         private final Drill drill;
         private final List<DrillRun.Entry> entries = new ArrayList<>();
         private final SortedMap<ProviderId, Duration> accepted = new TreeMap<>();
         private final List<String> failures = new ArrayList<>();
         private Optional<DrillOutcome> interruption = Optional.empty();
 
-        /** Whether the next leader has to run it again. */
+        /** Whether the lease ran short. The run starts again if it is renewed; otherwise the next leader ends the run. */
         private boolean handedOver;
 
-        Attempt(DrillRun requested) {
+        Attempt(DrillRun requested, Holder me) {
+            this.me = me;
             this.requested = requested;
             this.drill = requested.drill();
         }
@@ -175,12 +246,18 @@ final class CanaryDrills implements AutoCloseable {
                 throw away;
             } catch (RuntimeException bug) {
                 // Otherwise it would start again every second.
-                store(run -> run.end(By.STOPPED, "internal error; the leader's log has the details", now()));
+                store(requested, run -> run.end(By.STOPPED, "internal error; the leader's log has the details", now()));
                 throw bug;
             }
         }
 
         private void carryOut(RoundView round) {
+            if (begun(requested) && !holder.equals(Optional.of(me))) {
+                store(requested, run -> run.end(By.ABANDONED, "the leader that ran the drill was lost", now()));
+                return;
+            }
+            holder = Optional.of(me);
+            cleanup.startOver();
             NameView name = round.names().get(drill.name());
             if (name == null || !name.spec().steered() || name.spec().automation() == Automation.OBSERVE) {
                 refuse("Trimtab does not write " + drill.name());
@@ -194,7 +271,7 @@ final class CanaryDrills implements AutoCloseable {
                 return;
             }
             List<DrillRun.Entry> begins = List.of(new DrillRun.Entry(now(), "the leader writes the test record"));
-            if (!cancelled() && !store(run -> CanaryCourse.noted(run.from(before, during), begins, now()))) {
+            if (!cancelled() && !store(requested, run -> CanaryCourse.noted(run.from(before, during), begins, now()))) {
                 return;
             }
             RecordSet from = records(name.spec(), before, 0);
@@ -210,12 +287,7 @@ final class CanaryDrills implements AutoCloseable {
         }
 
         private RecordSet records(NameSpec name, SortedMap<RegionId, Shares> shares, int step) {
-            long fence = ports.writes()
-                    .leadership()
-                    .lease()
-                    .map(Leadership.Lease::fence)
-                    .orElse(1L);
-            Generation generation = new Generation(fence, now().toEpochMilli() + step);
+            Generation generation = new Generation(me.fence(), now().toEpochMilli() + step);
             return new Publication(new Plan(name.name(), shares, new TreeMap<>()), generation, Move.FIRST, now())
                     .recordSet(name, SteeredTest.OWNER);
         }
@@ -227,7 +299,7 @@ final class CanaryDrills implements AutoCloseable {
                 failures.add("provider " + id + " is no longer configured");
                 return;
             }
-            SteeredName test = testName(configured.zone());
+            SteeredName test = ports.testName(configured.zone());
             Optional<String> obstacle = round.names().containsKey(test)
                     ? Optional.of(test + " is reserved for the test record, but is a configured name")
                     : ports.writes().heldBy(name.name(), provider);
@@ -271,7 +343,7 @@ final class CanaryDrills implements AutoCloseable {
         private boolean cancelled() {
             handedOver |= thread.isShutdown() || ports.writes().withoutLease().isPresent();
             interruption = interruption
-                    .or(() -> stored().flatMap(DrillRun::outcome))
+                    .or(() -> stored(requested).flatMap(DrillRun::outcome))
                     .or(() -> freeze().or(this::failover).map(why -> new DrillOutcome(By.SUPERSEDED, why)));
             return handedOver || interruption.isPresent();
         }
@@ -301,7 +373,7 @@ final class CanaryDrills implements AutoCloseable {
         }
 
         private void refuse(String why) {
-            store(run -> run.end(By.REFUSED, "not started: " + why, now()));
+            store(requested, run -> run.end(By.REFUSED, "not started: " + why, now()));
         }
 
         private void end(DrillOutcome how, int providers) {
@@ -309,43 +381,16 @@ final class CanaryDrills implements AutoCloseable {
             Optional<Duration> applied = accepted.size() == providers
                     ? accepted.values().stream().max(Duration::compareTo)
                     : Optional.empty();
-            store(run -> CanaryCourse.ended(
-                    run.measuring(next -> {
-                        next.accepted = accepted;
-                        next.applied = applied;
-                    }),
-                    entries,
-                    how,
-                    now()));
-        }
-
-        /** Returns whether the change is stored. If not, a run that has not ended starts again. */
-        private boolean store(UnaryOperator<DrillRun> change) {
-            for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
-                DrillRun run = stored().orElse(requested);
-                DrillRun next = change.apply(run);
-                if (ports.runs().put(next)) {
-                    if (!run.ended()) {
-                        ports.events().accept(next.event(next.eventAfter(run), now()));
-                    }
-                    return true;
-                }
-            }
-            LOG.warn(
-                    "Drill run {} was changed concurrently {} times, so a step is not stored",
-                    requested.id(),
-                    ATTEMPTS);
-            return false;
-        }
-
-        private Optional<DrillRun> stored() {
-            return ports.runs().all().stream()
-                    .filter(run -> run.id().equals(requested.id()))
-                    .findFirst();
-        }
-
-        private Instant now() {
-            return ports.clock().instant();
+            store(
+                    requested,
+                    run -> CanaryCourse.ended(
+                            run.measuring(next -> {
+                                next.accepted = accepted;
+                                next.applied = applied;
+                            }),
+                            entries,
+                            how,
+                            now()));
         }
     }
 }

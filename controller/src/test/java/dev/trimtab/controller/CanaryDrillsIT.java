@@ -32,6 +32,7 @@ import dev.trimtab.core.spec.NameSpec;
 import dev.trimtab.core.spec.Spec;
 import dev.trimtab.core.spec.TargetSpec;
 import dev.trimtab.core.status.RoundView;
+import dev.trimtab.core.sync.SteeredTest;
 import dev.trimtab.dns.query.DnsjavaResolver;
 import dev.trimtab.http.ClientVertx;
 import dev.trimtab.operations.drill.Drill;
@@ -70,6 +71,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A test record at a real BIND, for an installation whose control loop runs in virtual time. */
 class CanaryDrillsIT {
@@ -79,6 +82,7 @@ class CanaryDrillsIT {
     private static final ProviderId DNS = new ProviderId("dns");
     private static final CdnId EAST = new CdnId("east");
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
+    private static final String OTHER_KEY = "b3RoZXIga2V5IG90aGVyIGtleSBvdGhlciBrZXkgMTI=";
 
     @TempDir
     Path folder;
@@ -92,6 +96,9 @@ class CanaryDrillsIT {
 
     /** Happens once, while the test record exists. */
     private final AtomicReference<Runnable> meanwhile = new AtomicReference<>(() -> {});
+
+    /** How far the clock of the drills is ahead. */
+    private volatile Duration ahead = Duration.ZERO;
 
     private Vertx vertx;
     private SimController loop;
@@ -190,7 +197,7 @@ class CanaryDrillsIT {
                 },
                 new OperatorWrites(world.election().of(id, world::now), SimController.WRITE_TIMEOUT),
                 events::add,
-                InstantSource.system(),
+                () -> Instant.now().plus(ahead),
                 SimController.OWNER));
         open.push(drills);
         return drills;
@@ -278,11 +285,7 @@ class CanaryDrillsIT {
     @Test
     void a_freeze_does_the_same() {
         request();
-        Instant now = Instant.now();
-        Intervention.Claim claim =
-                new Intervention.Claim("ops", "the sale", now, now.plusSeconds(3600), new TreeSet<>());
-        meanwhile.set(() -> interventions.add(
-                new Intervention.Freeze("f1", Optional.empty(), Intervention.Freeze.Scope.DRILLS, claim)));
+        meanwhile.set(() -> interventions.add(freeze(Intervention.Freeze.Scope.DRILLS)));
 
         controller("leader").runNext();
 
@@ -308,40 +311,110 @@ class CanaryDrillsIT {
         assertThat(held(TEST).holding()).isEqualTo(Snapshot.Holding.ABSENT);
     }
 
-    @Test
-    void a_former_leader_writes_nothing_and_the_next_one_cleans_up() {
+    /** Starts a run whose leader loses its lease while the record has this answer, and so cannot remove it. */
+    private void loseLeader(String answer, Runnable before) {
         request();
-        meanwhile.set(() -> {
-            world.election().expire();
-            world.now(world.now().plusSeconds(60));
-            world.election().renew("next", world.now());
+        meanwhile.set(new Runnable() {
+            @Override
+            public void run() {
+                if (!held(TEST).raw().contains(answer + ".example.net")) {
+                    meanwhile.set(this);
+                    return;
+                }
+                before.run();
+                world.election().expire();
+                world.now(world.now().plusSeconds(60));
+                world.election().renew("next", world.now());
+            }
         });
-
         controller("leader").runNext();
+        assertThat(held(TEST).holding()).isEqualTo(Snapshot.Holding.OURS);
+    }
 
-        assertThat(run().ended()).isFalse();
-        assertThat(held(TEST).raw()).contains("east.example.net");
+    @ParameterizedTest(name = "{0}")
+    @CsvSource({
+        "after the creation, east, ABANDONED",
+        "after the move, west, ABANDONED",
+        "during an abort, east, ABORTED"
+    })
+    void the_next_leader_removes_the_record_and_ends_the_run_at_once(
+            String when, String answer, DrillOutcome.By ending) {
+        loseLeader(answer, () -> {
+            if (ending == DrillOutcome.By.ABORTED) {
+                runs.put(run().aborted("ops", Instant.now()));
+            }
+        });
 
         controller("next").runNext();
 
-        assertThat(run().verdict()).as(timeline()).contains(DrillRun.Verdict.PASSED);
+        assertThat(held(TEST).holding()).isEqualTo(Snapshot.Holding.ABSENT);
+        assertThat(run().outcome().map(DrillOutcome::by)).contains(ending);
+        assertThat(timeline()).contains("provider dns: the leader removed the test record");
+    }
+
+    @Test
+    void the_removal_waits_for_a_provider_that_cannot_be_read_and_for_the_end_of_a_release() throws IOException {
+        loseLeader("west", () -> {});
+        CanaryDrills next = controller("next");
+        String key = Files.readString(folder.resolve("key"));
+        Files.writeString(folder.resolve("key"), OTHER_KEY);
+        later(next);
+        later(next);
+        Files.writeString(folder.resolve("key"), key);
+        interventions.add(freeze(Intervention.Freeze.Scope.WRITES));
+        later(next);
+        later(next);
+        assertThat(held(TEST).holding()).isEqualTo(Snapshot.Holding.OURS);
+
+        interventions.clear();
+        later(next);
+
         assertThat(held(TEST).holding()).isEqualTo(Snapshot.Holding.ABSENT);
     }
 
     @Test
-    void records_of_others_at_the_test_name_stay() {
+    void a_write_of_the_lost_leader_that_arrives_late_is_removed_too() {
+        loseLeader("west", () -> {});
+        assertThat(provider.retire(held(TEST), TIMEOUT)).isInstanceOf(WriteResult.Accepted.class);
+        CanaryDrills next = controller("next");
+        next.runNext();
+        writeTestName(SteeredTest.OWNER);
+
+        later(next);
+
+        assertThat(held(TEST).holding()).isEqualTo(Snapshot.Holding.ABSENT);
+    }
+
+    private void later(CanaryDrills leader) {
+        ahead = ahead.plus(CanaryCleanup.AGAIN_AFTER);
+        leader.runNext();
+    }
+
+    private void writeTestName(String owner) {
         RoundView round = loop.loop().view().orElseThrow();
         var name = Objects.requireNonNull(round.names().get(WWW));
-        RecordSet others = name.publication()
-                .orElseThrow()
-                .recordSet(name.spec(), "0123456789abcdef")
-                .at(TEST);
-        Proposal.Write write = (Proposal.Write) provider.plan(others, held(TEST));
+        RecordSet records =
+                name.publication().orElseThrow().recordSet(name.spec(), owner).at(TEST);
+        Proposal.Write write = (Proposal.Write) provider.plan(records, held(TEST));
         assertThat(provider.apply(write.change(), TIMEOUT)).isInstanceOf(WriteResult.Accepted.class);
+    }
+
+    private static Intervention freeze(Intervention.Freeze.Scope scope) {
+        Instant now = Instant.now();
+        Intervention.Claim claim =
+                new Intervention.Claim("ops", "the sale", now, now.plusSeconds(3600), new TreeSet<>());
+        return new Intervention.Freeze("f1", Optional.empty(), scope, claim);
+    }
+
+    @Test
+    void records_of_others_at_the_test_name_stay() {
+        writeTestName("0123456789abcdef");
         Snapshot before = held(TEST);
         request();
 
-        controller("leader").runNext();
+        CanaryDrills leader = controller("leader");
+        leader.runNext();
+        later(leader);
 
         assertThat(run().verdict()).contains(DrillRun.Verdict.FAILED);
         assertThat(timeline()).contains("already has records");
@@ -350,7 +423,7 @@ class CanaryDrillsIT {
 
     @Test
     void a_provider_that_refuses_the_key_makes_the_run_fail() throws IOException {
-        Files.writeString(folder.resolve("key"), "b3RoZXIga2V5IG90aGVyIGtleSBvdGhlciBrZXkgMTI=");
+        Files.writeString(folder.resolve("key"), OTHER_KEY);
         request();
 
         controller("leader").runNext();

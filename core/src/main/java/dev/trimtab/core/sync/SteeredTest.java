@@ -123,7 +123,8 @@ public final class SteeredTest {
         };
     }
 
-    private static boolean isTest(Snapshot held) {
+    /** Whether the records have the mark of a test. */
+    public static boolean isTest(Snapshot held) {
         return held.mark().filter(mark -> mark.owner().equals(OWNER)).isPresent();
     }
 
