@@ -4,7 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.provider.server.RecursiveServer;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.time.ZonedDateTime;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.IntFunction;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -21,6 +31,7 @@ class DrillKindsIT {
     @TempDir
     static Path folder;
 
+    private static final List<String> schedules = new ArrayList<>();
     private static Edge edge;
     private static SmallFleet fleet;
     private static RecursiveServer users;
@@ -51,54 +62,111 @@ class DrillKindsIT {
         }
     }
 
+    /** A {@code live-drain} passes in the test of the schedule. */
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """
-            live-drain    | edge-a  | restored | ,"ramp":"4s","hold":"30s"
-            full-failover | edge-a  | restored | ,"ramp":"4s","hold":"30s"
-            standby-warm  | standby | applied  | ,"shareBp":500,"hold":"10s"
-            origin-only   | origin  | restored | ,"ramp":"4s","hold":"10s"
-            canary-record | edge-a  | applied  | ,"regions":[]
-            shadow        | edge-a  | restored | ,"lasts":"2m"
-            tabletop      | edge-a  | restored | ,"incident":"cloudflare-2025-12-05"
+            full-failover | edge-a  | ,"ramp":"2s","hold":"20s"
+            standby-warm  | standby | ,"shareBp":500,"hold":"10s"
+            origin-only   | origin  | ,"ramp":"2s","hold":"10s"
+            canary-record | edge-a  | ,"regions":[]
+            shadow        | edge-a  | ,"lasts":"2m"
+            tabletop      | edge-a  | ,"incident":"cloudflare-2025-12-05"
             """)
-    void a_drill_passes_and_fails_with_a_limit_of_zero(String kind, String cdn, String limit, String fields) {
-        String request = "{%s\"kind\":\"%s\",\"cdn\":\"%s\",\"reason\":\"a test\"%s"
-                .formatted(kind.equals("full-failover") ? "" : NAME, kind, cdn, fields);
+    void a_drill_passes(String kind, String cdn, String fields) {
+        assertPassed(finished(attempt -> started(kind, cdn, fields)));
+    }
 
-        assertVerdict(finished(request + "}"), "passed");
-        assertVerdict(finished(request + ",\"limits\":{\"" + limit + "\":\"0s\"}}"), "failed");
-        fleet.await("users to be back", () -> fleet.serves(0, SmallFleet.EDGE_A, SmallFleet.EDGE_B));
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', textBlock = """
+            live-drain    | edge-a  | share given back           | ,"limits":{"restored":"0s"},"hold":"10s"
+            full-failover | edge-a  | share given back           | ,"limits":{"restored":"0s"},"hold":"10s","ramp":"0s"
+            standby-warm  | standby | share given back           | ,"limits":{"restored":"0s"},"hold":"10s"
+            origin-only   | origin  | share given back           | ,"limits":{"restored":"0s"},"hold":"10s","ramp":"0s"
+            canary-record | edge-a  | accepted by every provider | ,"limits":{"applied":"0s"}
+            shadow        | edge-a  | share given back           | ,"limits":{"restored":"0s"},"lasts":"2m"
+            tabletop      | edge-a  | share given back           | ,"limits":{"restored":"0s"},"incident":"cloudflare-2025-12-05"
+            access        | edge-a  | a drain was tried          | ,"within":"1s"
+            """)
+    void a_drill_fails_with_a_limit_that_it_cannot_meet(String kind, String cdn, String objective, String fields) {
+        JsonNode run = finished(attempt -> started(kind, cdn, fields));
+
+        assertEnded(run, "completed", "failed");
+        assertThat(run.path("objectives"))
+                .filteredOn(one -> one.path("result").asText().equals("missed"))
+                .extracting(one -> one.path("what").asText())
+                .containsExactly(objective);
     }
 
     @Test
-    void an_access_drill_passes_with_a_check_in_and_fails_without() {
-        String request = "{" + NAME + "\"kind\":\"access\",\"cdn\":\"edge-a\",\"reason\":\"a test\"";
-        String id = started(request + "}");
-
-        assertThat(fleet.trimtab(0, "drill", "check-in", id)).contains("passed", "tried a drain of edge-a");
-        assertVerdict(finished(request + ",\"within\":\"1s\"}"), "failed");
+    void an_access_drill_passes_with_a_check_in() {
+        assertPassed(finished(attempt -> {
+            String id = started("access", "edge-a", "");
+            assertThat(fleet.trimtab(0, "drill", "check-in", id)).contains("tried a drain of edge-a");
+            return id;
+        }));
     }
 
-    private static void assertVerdict(JsonNode run, String verdict) {
-        assertThat(run.path("verdict").asText()).as(run::toPrettyString).isEqualTo(verdict);
+    @Test
+    void a_scheduled_live_drain_passes_by_itself_and_a_skipped_one_says_why() {
+        assertPassed(finished(attempt -> {
+            // A schedule does not try again when its drill may not start.
+            fleet.await("a quiet moment", () -> fleet.allowsDrill(0, request("live-drain", "edge-a", "")));
+            return scheduled("weekly" + attempt, "");
+        }));
+
+        LocalDate today = LocalDate.now(ZoneOffset.UTC);
+        String sale = ", blockedDates: [\"" + today + ".." + today.plusDays(1) + "\"]";
+        JsonNode skipped = finished(attempt -> scheduled("in-the-sale", sale));
+        assertEnded(skipped, "refused", "inconclusive");
+        assertThat(skipped.at("/ending/because").asText()).matches("skipped: [0-9-]+ is a blocked date");
     }
 
-    private static String started(String request) {
-        JsonNode[] answer = new JsonNode[1];
-        fleet.await("the drill to be accepted", () -> {
-            answer[0] = fleet.post(0, "/v1/drill-runs", request);
-            assertThat(answer[0].path("status").asInt()).as(answer[0]::toString).isNotEqualTo(400);
-            return answer[0].has("id");
-        });
-        return answer[0].path("id").asText();
+    /** Configures a drill that is due in this minute, and returns the id that its run must get. */
+    private static String scheduled(String name, String more) {
+        ZonedDateTime now = ZonedDateTime.now(ZoneOffset.UTC);
+        schedules.add("""
+                { name: %s, kind: live-drain, of: %s, drain: { cdn: edge-a, ramp: 2s, hold: 20s }, \
+                schedule: { enabled: true, cron: "%d %d * * *"%s } }\
+                """.formatted(name, SmallFleet.NAME, now.getMinute(), now.getHour(), more));
+        fleet.configuration().drills(schedules);
+        try {
+            fleet.configure();
+        } catch (IOException failed) {
+            throw new UncheckedIOException(failed);
+        }
+        return "drill-" + name + "-" + now.format(DateTimeFormatter.ofPattern("uuuuMMdd-HHmm", Locale.ROOT));
     }
 
-    /** On a busy machine the edges become slow, and a guardrail rightly stops the drill. Then it runs again. */
-    private static JsonNode finished(String request) {
+    private static void assertPassed(JsonNode run) {
+        assertEnded(run, "completed", "passed");
+        fleet.await("users to be back", () -> fleet.serves(0, SmallFleet.EDGE_A, SmallFleet.EDGE_B));
+    }
+
+    private static void assertEnded(JsonNode run, String by, String verdict) {
+        assertThat(List.of(run.at("/ending/by").asText(), run.path("verdict").asText()))
+                .as(run::toPrettyString)
+                .containsExactly(by, verdict);
+    }
+
+    private static String request(String kind, String cdn, String fields) {
+        return "{%s\"kind\":\"%s\",\"cdn\":\"%s\",\"reason\":\"a test\"%s}"
+                .formatted(kind.equals("full-failover") ? "" : NAME, kind, cdn, fields);
+    }
+
+    private static String started(String kind, String cdn, String fields) {
+        return fleet.drill(0, request(kind, cdn, fields));
+    }
+
+    /**
+     * On a busy machine the edges become slow, and a guardrail rightly stops the drill. Then it runs again.
+     *
+     * @param start returns the id of the run for this attempt
+     */
+    private static JsonNode finished(IntFunction<String> start) {
         JsonNode run;
         int attempts = 0;
         do {
-            String path = "/v1/drill-runs/" + started(request);
+            String path = "/v1/drill-runs/" + start.apply(attempts);
             fleet.await("the drill to end", () -> fleet.json(0, path).has("verdict"));
             run = fleet.json(0, path);
         } while (++attempts < 4

@@ -22,6 +22,7 @@ final class FleetConfiguration {
     private int vantagesPerNetwork = 1;
 
     private List<String> controlGroup = List.of();
+    private List<String> drills = List.of();
     private String automation = "auto";
     private String failback = "holdDown: 3s, holdDownMax: 3s, firstStep: 1%, stepMax: 25%, stepEvery: 1s";
 
@@ -54,6 +55,11 @@ final class FleetConfiguration {
     /** Sets the URLs that a vantage must reach for its failures to count. */
     void controlGroup(List<String> urls) {
         controlGroup = urls;
+    }
+
+    /** Sets the entries of {@code drills}, as YAML. */
+    void drills(List<String> entries) {
+        drills = entries;
     }
 
     /** Puts the first two vantages into one network, and sets how many vantages of a network probe each name. */
@@ -124,6 +130,9 @@ final class FleetConfiguration {
         list(text, "vantages", lines);
         if (!controlGroup.isEmpty()) {
             list(text, "controlGroup", controlGroup);
+        }
+        if (!drills.isEmpty()) {
+            list(text, "drills", drills);
         }
         List<String> steered = new ArrayList<>();
         for (int i = 0; i < names; i++) {

@@ -136,11 +136,15 @@ final class JavaProcess implements AutoCloseable {
 
     /** Sends a signal such as {@code STOP}, if the process is running. */
     void signal(String name) {
-        if (!process.isAlive()) {
-            return;
+        if (process.isAlive()) {
+            signal(name, process.pid());
         }
+    }
+
+    /** Sends a signal to another process that the test has started. */
+    static void signal(String name, long pid) {
         try {
-            Process kill = new ProcessBuilder("kill", "-" + name, Long.toString(process.pid())).start();
+            Process kill = new ProcessBuilder("kill", "-" + name, Long.toString(pid)).start();
             if (kill.waitFor() != 0) {
                 throw new IllegalStateException("kill -" + name + " ended with " + kill.exitValue());
             }

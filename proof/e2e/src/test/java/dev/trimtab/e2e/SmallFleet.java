@@ -33,6 +33,7 @@ import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
+import org.awaitility.core.ConditionTimeoutException;
 
 /**
  * Controller processes with the embedded DNS server, and vantages whose results a test sets. The steered names are
@@ -300,6 +301,30 @@ final class SmallFleet implements AutoCloseable {
                 "/v1/pins",
                 "{\"name\":\"" + name + "\",\"shares\":{\"" + edge + "\":10000},\"ttl\":\"1h\",\"reason\":\"a test\"}");
         return Optional.of(answer.path("id").asText()).filter(id -> !id.isEmpty());
+    }
+
+    /** Whether a dry run of the drill finds no objection. */
+    boolean allowsDrill(int number, String request) {
+        JsonNode objections =
+                post(number, "/v1/drill-runs?dryRun=true", request).path("objections");
+        return objections.isArray() && objections.isEmpty();
+    }
+
+    /** Requests a drill until the controller has no objection, and returns the id of the run. */
+    String drill(int number, String request) {
+        JsonNode[] answer = {JSON.missingNode()};
+        try {
+            await("the drill to be accepted", () -> {
+                answer[0] = post(number, "/v1/drill-runs", request);
+                return answer[0].has("id") || answer[0].path("status").asInt() == 400;
+            });
+        } catch (ConditionTimeoutException refused) {
+            throw new AssertionError(answer[0].toString(), refused);
+        }
+        if (!answer[0].has("id")) {
+            throw new AssertionError(answer[0].toString());
+        }
+        return answer[0].path("id").asText();
     }
 
     boolean leads(int number) {

@@ -66,15 +66,11 @@ class VendorDrillIT {
         String request = """
                 {"kind":"live-drain","name":"%s","cdn":"%s","hold":"%ds","reason":"a test"}\
                 """.formatted(name, edge.replace(".example.net", ""), 2 * before.ttl());
-        String[] id = {""};
-        fleet.await("the drill to be accepted", () -> {
-            id[0] = fleet.post(0, "/v1/drill-runs", request).path("id").asText();
-            return !id[0].isEmpty();
-        });
+        String id = fleet.drill(0, request);
         fleet.await("users to leave", () -> !vendor.held(name).weights().containsKey(edge));
         JsonNode[] run = new JsonNode[1];
         fleet.await("the drill to end", () -> {
-            run[0] = fleet.json(0, "/v1/drill-runs/" + id[0]);
+            run[0] = fleet.json(0, "/v1/drill-runs/" + id);
             return run[0].has("verdict");
         });
 
