@@ -28,8 +28,8 @@ import java.util.stream.Stream;
 final class OverviewRoutes {
     private static final Duration USED_FOR = Duration.ofSeconds(1);
 
-    /** Below the age at which a round counts as stopped. */
-    private static final Duration AGE_MAX = Duration.ofSeconds(10);
+    /** Reached only when a survey takes seconds, or after a time without requests. */
+    private static final Duration AGE_MAX = Duration.ofSeconds(20);
 
     private final ApiPorts ports;
     private final Access access;

@@ -6,6 +6,8 @@ import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -19,7 +21,7 @@ final class SharedResult<T> {
     static final int SHARED_FROM_NAMES = 200;
 
     /** A result is used for this many times as long as it took. */
-    private static final int REST_FACTOR = 5;
+    static final int REST_FACTOR = 5;
 
     /** A request waits for the next result if that takes less time, instead of getting one that is due. */
     private static final Duration WORTH_WAITING = Duration.ofMillis(100);
@@ -52,14 +54,13 @@ final class SharedResult<T> {
      */
     synchronized Future<T> of(RoundView round, Object basis, Supplier<T> calculation) {
         if (round.names().size() < SHARED_FROM_NAMES) {
-            return worker.executeBlocking(calculation::get, false);
+            return worker.executeBlocking(() -> Optional.of(calculation.get()), false)
+                    .map(Optional::orElseThrow);
         }
         Optional<Known<T>> usable = known.filter(last -> last.basis.equals(basis)
                 && !round.at().isBefore(last.at)
                 && round.at().isBefore(last.at.plus(ageMax)));
-        boolean due = usable.map(
-                        last -> !round.at().isBefore(last.at.plus(usedFor).plus(last.took.multipliedBy(REST_FACTOR))))
-                .orElse(true);
+        boolean due = usable.map(last -> !round.at().isBefore(dueAt(last))).orElse(true);
         if (due && running.isEmpty()) {
             start(round.at(), basis, calculation);
         }
@@ -69,6 +70,12 @@ final class SharedResult<T> {
         Running<T> next = running.orElseThrow();
         Future<T> result = Future.fromCompletionStage(next.result, Vertx.currentContext());
         return next.basis.equals(basis) ? result : result.compose(other -> of(round, basis, calculation));
+    }
+
+    /** Early enough that the next result is there before this one is too old. */
+    private Instant dueAt(Known<T> last) {
+        return last.at.plus(
+                Collections.min(List.of(usedFor.plus(last.took.multipliedBy(REST_FACTOR)), ageMax.dividedBy(2))));
     }
 
     private void start(Instant at, Object basis, Supplier<T> calculation) {

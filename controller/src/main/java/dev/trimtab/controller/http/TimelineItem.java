@@ -32,10 +32,17 @@ record TimelineItem(
 
     /** In the order of cause and effect. */
     enum Kind {
-        PERSON,
-        VERDICT,
-        OTHER,
-        WRITE;
+        PERSON(0),
+        VERDICT(1),
+        OTHER(2),
+        WRITE(3);
+
+        /** Part of the ids, so it must not change. */
+        private final long rank;
+
+        Kind(long rank) {
+            this.rank = rank;
+        }
 
         static Kind of(Event event) {
             if (event.facts().containsKey("actor")) {
@@ -64,7 +71,7 @@ record TimelineItem(
             CRC32 checksum = new CRC32();
             checksum.update(content.getBytes(StandardCharsets.UTF_8));
             long hash = (checksum.getValue() << 28) | (content.hashCode() & 0xfffffffL);
-            return new Position(at.toEpochMilli(), ((long) kind.ordinal() << 60) | hash);
+            return new Position(at.toEpochMilli(), (kind.rank << 60) | hash);
         }
 
         /** The position of the newest item that this time can have. */

@@ -1,6 +1,8 @@
 package dev.trimtab.controller.http;
 
 import dev.trimtab.core.intervention.Intervention;
+import dev.trimtab.core.name.CdnId;
+import dev.trimtab.core.status.NameView;
 import dev.trimtab.core.status.RoundView;
 import dev.trimtab.operations.status.ActiveProblems;
 import dev.trimtab.operations.whatif.FailureForecast;
@@ -9,7 +11,10 @@ import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.RoutingContext;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
@@ -37,10 +42,11 @@ final class WhatIfRoutes {
                     request, 200, json(round, List.of(), "The control loop does not run, so no user would be moved."));
             return;
         }
-        // After a freeze, an operator must not be told that users would move.
+        // After a freeze or an outage, an operator must not be told that users would move.
         List<Object> basis = List.of(
                 round.spec().digest(),
                 round.lease().isPresent(),
+                unusable(round),
                 round.names().values().stream()
                         .flatMap(name -> name.interventions().stream())
                         .map(Intervention::id)
@@ -64,6 +70,19 @@ final class WhatIfRoutes {
                         : Future.failedFuture(failed))
                 .onSuccess(json -> ApiExchange.json(request, 200, json))
                 .onFailure(request::fail);
+    }
+
+    /** The CDNs that cannot take users for most names. A single name that flaps must not start a calculation each time. */
+    private static Set<CdnId> unusable(RoundView round) {
+        Map<CdnId, Integer> balance = new HashMap<>();
+        for (NameView name : round.names().values()) {
+            name.verdicts()
+                    .values()
+                    .forEach(region -> region.forEach(
+                            (cdn, verdict) -> balance.merge(cdn, verdict.state().usable() ? 1 : -1, Integer::sum)));
+        }
+        balance.values().removeIf(usable -> usable > 0);
+        return Set.copyOf(balance.keySet());
     }
 
     private static JsonObject json(RoundView round, List<FailureForecast> all, String sentence) {

@@ -75,7 +75,7 @@ class HistoryApiIT extends AgainstRunningApi {
     }
 
     private JsonNode read(String path, String query) throws Exception {
-        api.now.updateAndGet(now -> now.plus(StoreReads.USED_FOR));
+        api.now.updateAndGet(now -> now.plus(StoreReads.USED_FOR_MAX));
         JsonNode answer = JSON.readTree(get(path + query).body());
         assertThat(contract().faults(path.replace("www.steer.example.com", "{name}"), "get", 200, answer))
                 .isEmpty();

@@ -129,6 +129,31 @@ class NameSearchIT extends AgainstRunningApi {
     }
 
     @Test
+    void the_shared_forecast_ends_with_an_outage() throws Exception {
+        RoundView before = names(SharedResult.SHARED_FROM_NAMES, Rounds.NOW);
+        TreeMap<SteeredName, NameView> failed = new TreeMap<>(before.names());
+        NameView out = Rounds.westIsOut().names().get(Rounds.WWW);
+        failed.replaceAll((id, name) -> new NameView(
+                name.spec(),
+                out.verdicts(),
+                name.interventions(),
+                out.targetStates(),
+                out.decision(),
+                out.lastMove(),
+                out.publication(),
+                out.syncStatuses(),
+                out.division(),
+                out.changes(),
+                out.context()));
+        api.view.set(Optional.of(before));
+        await().until(() -> read("/v1/what-if", "").path("items").size() == 2);
+
+        api.view.set(Optional.of(before.with(failed)));
+
+        await().until(() -> read("/v1/what-if", "").path("items").size() == 1);
+    }
+
+    @Test
     void requests_about_many_names_share_a_result_until_it_is_due() throws Exception {
         api.view.set(Optional.of(names(SharedResult.SHARED_FROM_NAMES, Rounds.NOW)));
         JsonNode first = read("/v1/overview", "?limit=0");
@@ -140,7 +165,7 @@ class NameSearchIT extends AgainstRunningApi {
         assertThat(read("/v1/overview", "?limit=0").at("/store/reachable").asBoolean())
                 .isFalse();
 
-        Instant later = Rounds.NOW.plusSeconds(11);
+        Instant later = Rounds.NOW.plusSeconds(21);
         api.view.set(Optional.of(names(SharedResult.SHARED_FROM_NAMES, later)));
         await().until(() ->
                 read("/v1/overview", "?limit=0").path("asOf").asText().equals(later.toString()));
