@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -54,8 +55,7 @@ final class SharedResult<T> {
      */
     synchronized Future<T> of(RoundView round, Object basis, Supplier<T> calculation) {
         if (round.names().size() < SHARED_FROM_NAMES) {
-            return worker.executeBlocking(() -> Optional.of(calculation.get()), false)
-                    .map(Optional::orElseThrow);
+            return worker.executeBlocking(calculation::get, false).<T>map(found -> Objects.requireNonNull(found));
         }
         Optional<Known<T>> usable = known.filter(last -> last.basis.equals(basis)
                 && !round.at().isBefore(last.at)
