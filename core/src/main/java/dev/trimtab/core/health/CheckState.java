@@ -73,12 +73,8 @@ record CheckState(
         }
         long more = completedNow - completed;
         long newestProbeAt = onlyBlind(more) ? lastProbeAt : time.arrivedAt() - lines.ageMillis(line);
-        long moreFailed = failedNow - failed;
-        // A large total at first sight does not say when the probes ran. A small one belongs to a process that just
-        // started, so all of it is recent.
-        boolean countable =
-                moreFailed >= 0 && more >= moreFailed && (completed > 0 || more <= CheckTally.MEMORY_PROBES);
-        ProbeHistory nextHistory = countable ? history.plus((int) more, (int) moreFailed, minute(now)) : history;
+        ProbeCounts recent = recent(lines, line, newestProbeAt, detect);
+        ProbeHistory nextHistory = history.plus(recent.probes(), recent.failed(), minute(now));
         LatencyStats nextLatency =
                 more > 0 ? nextLatency(lines, line, (int) Math.min(more, Integer.MAX_VALUE), detect) : latency;
         // The total went down: the check was replaced and counts from zero, so the ignored probes are gone, too.
@@ -101,6 +97,25 @@ record CheckState(
                 next,
                 nextHistory,
                 nextLatency);
+    }
+
+    /**
+     * The new probes that count for the present minute. At first sight and after a gap, totals do not say when the probes ran. An
+     * outage that has ended meanwhile does not count: without a verdict on it, it would look like a partial failure that lasts.
+     */
+    private ProbeCounts recent(ReportLines lines, int line, long newestProbeAt, DetectSpec detect) {
+        long more = lines.completedTotal(line) - completed;
+        long moreFailed = lines.failedTotal(line) - failed;
+        // A small total at first sight belongs to a process that just started, so all of it is recent.
+        if (moreFailed < 0 || more < moreFailed || (completed == 0 && more > CheckTally.MEMORY_PROBES)) {
+            return ProbeCounts.NONE;
+        }
+        boolean late = completed == 0 || newestProbeAt - lastProbeAt > detect.staleMillis();
+        if (!late || moreFailed == 0 || lines.failedProbes(line) >= detect.fall()) {
+            return new ProbeCounts((int) more, (int) moreFailed);
+        }
+        int known = (int) Math.min(more, lines.memoryProbes(line));
+        return newest(lines.memory(line), CheckHealth.sinceOutage(lines.memory(line), known, detect.fall()));
     }
 
     /** Whether no new probe had a result. A blind probe does not refresh the age of the last result. */
@@ -179,9 +194,12 @@ record CheckState(
 
     /** The newest probes that count, up to this number. */
     ProbeCounts newest(int probes) {
-        int considered = Math.min(probes, remembered);
-        int failures = considered >= Integer.SIZE ? memory : memory & ((1 << considered) - 1);
-        return new ProbeCounts(considered, Integer.bitCount(failures));
+        return newest(memory, Math.min(probes, remembered));
+    }
+
+    private static ProbeCounts newest(int memory, int probes) {
+        int failures = probes >= Integer.SIZE ? memory : memory & ((1 << probes) - 1);
+        return new ProbeCounts(probes, Integer.bitCount(failures));
     }
 
     /** How many of the newest probes lie within {@code detect.window}, up to the size of the memory. */
