@@ -1,6 +1,8 @@
 package dev.trimtab.core.control;
 
 import dev.trimtab.core.health.Verdict;
+import dev.trimtab.core.intervention.Interventions;
+import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.name.Shares;
 import dev.trimtab.core.plan.Move;
@@ -8,19 +10,24 @@ import dev.trimtab.core.plan.Plan;
 import dev.trimtab.core.plan.StateWithRelapses;
 import dev.trimtab.core.plan.TargetState;
 import dev.trimtab.core.plan.TargetStates;
+import dev.trimtab.core.port.PlanStore;
 import dev.trimtab.core.records.Generation;
 import dev.trimtab.core.records.Publication;
 import dev.trimtab.core.records.RecordSet;
 import dev.trimtab.core.records.Snapshot;
 import dev.trimtab.core.spec.Automation;
+import dev.trimtab.core.spec.CdnKind;
 import dev.trimtab.core.spec.NameSpec;
 import dev.trimtab.core.spec.TargetSpec;
 import dev.trimtab.core.sync.ProviderRecords;
 import dev.trimtab.core.sync.SyncStatus;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /** Replaces the published plan of a name when the providers hold another one, or can no longer take it. */
 final class PlanTakeover {
@@ -112,9 +119,9 @@ final class PlanTakeover {
     }
 
     /**
-     * Withdraws an accepted plan that no provider has taken, when no provider accepts writes any more, when the plan would send
-     * users to a CDN that has failed meanwhile, when the CDN that they should leave works again, or when the drain or pin behind
-     * it has ended. The next plan starts from the shares that are served now.
+     * Withdraws an accepted plan that no provider has taken, when no provider accepts writes any more, when automation would send
+     * users to a CDN that has failed meanwhile, or when the reason of the plan has passed. The next plan starts from the shares
+     * that are served now.
      */
     private static NameState withoutUndelivered(NameState state, StepInput input) {
         Collection<SyncStatus> statuses = input.records().statuses().values();
@@ -132,25 +139,30 @@ final class PlanTakeover {
         TreeMap<RegionId, Shares> shares = new TreeMap<>(accepted.shares());
         shares.replaceAll((region, any) -> served.orElseThrow().shares(region));
         Plan plan = new Plan(accepted.name(), shares, accepted.reasons());
-        boolean withdrawn =
-                input.context().unwritableProviders().containsAll(input.name().providers())
-                        || failsMeanwhile(plan, accepted, input)
-                        || (undelivered.get().move() == Move.ESCAPE && !failsMeanwhile(accepted, plan, input))
-                        || (undelivered.get().move() == Move.OPERATOR
-                                && !input.interventions()
-                                        .changeSharesOf(input.name().name()));
-        return plan.sameSharesAs(accepted) || !withdrawn
-                ? state
-                : state.with(state.memory()
-                        .with(
-                                new Publication(
-                                        plan,
-                                        state.memory()
-                                                .generation()
-                                                .next(input.fence().orElseThrow()),
-                                        Move.REBALANCE,
-                                        input.now()),
-                                state.memory().targetStates()));
+        Interventions operators = input.interventions().forPlanOf(input.name(), input.regions());
+        boolean wanted = switch (undelivered.get().move()) {
+            case ESCAPE -> anyVerdict(input, verdict -> mustLeave(verdict, plan, accepted, state, input));
+            case OPERATOR -> anyVerdict(input, verdict -> ordered(verdict, plan, accepted, operators));
+            case FIRST, REBALANCE, RETURN -> true;
+        };
+        boolean withdrawn = !wanted
+                || input.context()
+                        .unwritableProviders()
+                        .containsAll(input.name().providers())
+                || anyVerdict(input, verdict -> failsMeanwhile(verdict, plan, accepted, operators));
+        if (!withdrawn || plan.sameSharesAs(accepted)) {
+            return state;
+        }
+        PlanStore.Memory memory = state.memory();
+        Generation generation = memory.generation().next(input.fence().orElseThrow());
+        // It has changed nothing, so it does not count for the changes of the hour.
+        List<Instant> changes = new ArrayList<>(memory.changes());
+        changes.remove(undelivered.get().at());
+        return state.with(new PlanStore.Memory(
+                Optional.of(new Publication(plan, generation, Move.REBALANCE, input.now())),
+                memory.targetStates(),
+                changes,
+                memory.drift()));
     }
 
     /** Whether a provider certainly does not hold a plan, and holds an older one. */
@@ -161,13 +173,48 @@ final class PlanTakeover {
                         .isPresent();
     }
 
-    /** Whether a CDN fails now that has more users in the second plan. */
-    private static boolean failsMeanwhile(Plan before, Plan after, StepInput input) {
-        return input.verdicts().entrySet().stream()
-                .anyMatch(region -> region.getValue().values().stream()
-                        .filter(verdict -> verdict.state() == Verdict.State.UNHEALTHY)
-                        .map(verdict -> verdict.target().cdn())
-                        .anyMatch(cdn -> after.in(region.getKey()).of(cdn)
-                                > before.in(region.getKey()).of(cdn)));
+    private static boolean anyVerdict(StepInput input, Predicate<Verdict> matches) {
+        return input.verdicts().values().stream()
+                .flatMap(byCdn -> byCdn.values().stream())
+                .anyMatch(matches);
+    }
+
+    /** Whether a target that fails now would gain users. An operator may pin users to it. */
+    private static boolean failsMeanwhile(Verdict verdict, Plan served, Plan accepted, Interventions operators) {
+        return verdict.state() == Verdict.State.UNHEALTHY
+                && gainedBp(verdict.region(), verdict.target().cdn(), served, accepted) > 0
+                && operators.pinOf(accepted.name(), verdict.region()).isEmpty();
+    }
+
+    /** Whether a pin or drain that is still in force asks for the change of a target's share. */
+    private static boolean ordered(Verdict verdict, Plan served, Plan accepted, Interventions operators) {
+        RegionId region = verdict.region();
+        CdnId cdn = verdict.target().cdn();
+        return gainedBp(region, cdn, served, accepted) != 0
+                && (operators.pinOf(accepted.name(), region).isPresent()
+                        || operators.drainOf(accepted.name(), region, cdn).isPresent());
+    }
+
+    /** Whether a target would lose users, and these still have a reason to leave it. */
+    private static boolean mustLeave(Verdict verdict, Plan served, Plan accepted, NameState state, StepInput input) {
+        RegionId region = verdict.region();
+        CdnId cdn = verdict.target().cdn();
+        Predicate<CdnId> sorryPage = target -> input.spec().cdn(target).kind() == CdnKind.STATIC;
+        boolean reason = switch (verdict.state()) {
+            case UNHEALTHY -> true;
+            case ORIGIN_FAULT ->
+                input.name().targets().stream()
+                        .map(TargetSpec::cdn)
+                        .anyMatch(sorryPage.and(page -> gainedBp(region, page, served, accepted) > 0));
+            case HEALTHY, DEGRADED ->
+                state.memory().targetStates().of(region, cdn).state() instanceof TargetState.Eased reduced
+                        && reduced.cleanSince().isEmpty();
+            case UNKNOWN -> false;
+        };
+        return gainedBp(region, cdn, served, accepted) < 0 && (reason || sorryPage.test(cdn));
+    }
+
+    private static int gainedBp(RegionId region, CdnId cdn, Plan served, Plan accepted) {
+        return accepted.in(region).of(cdn) - served.in(region).of(cdn);
     }
 }

@@ -1,0 +1,132 @@
+package dev.trimtab.core.control;
+
+import static dev.trimtab.core.control.World.A;
+import static dev.trimtab.core.control.World.B;
+import static dev.trimtab.core.control.World.ORIGIN;
+import static dev.trimtab.core.control.World.WWW;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.trimtab.builder.NameSpecBuilder;
+import dev.trimtab.builder.Specs;
+import dev.trimtab.core.intervention.Intervention;
+import dev.trimtab.core.name.CdnId;
+import dev.trimtab.core.name.Shares;
+import dev.trimtab.core.records.Generation;
+import dev.trimtab.core.spec.Automation;
+import dev.trimtab.core.spec.CdnKind;
+import dev.trimtab.core.spec.FailureClass;
+import dev.trimtab.fake.FakeDnsProvider.Condition;
+import dev.trimtab.fake.FakeDnsProvider.Fault;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Test;
+
+/** A plan that the provider has refused is tried again while its reason lasts. */
+class UndeliveredPlanTest {
+    private static final CdnId SORRY = new CdnId("sorry");
+    private static final List<CdnId> PROBED = List.of(A, B, ORIGIN);
+
+    private final World world = new World().run(Duration.ofSeconds(10));
+
+    @Test
+    void a_partial_move_does_not_wait_for_its_next_step_because_one_write_failed() {
+        configure(UnaryOperator.identity());
+        world.provider.fail(new Fault.NotSent());
+
+        world.with(Specs.edge(A).endsOn(world.now.atZone(ZoneOffset.UTC).toLocalDate()));
+        world.run(Duration.ofSeconds(10));
+
+        assertThat(world.published().of(A)).isEqualTo(4_000);
+    }
+
+    @Test
+    void the_way_to_a_sorry_page_and_back_takes_two_plans_however_often_writes_fail() {
+        world.with(Specs.cdn(SORRY, CdnKind.STATIC));
+        configure(name -> name.target(SORRY, 0));
+        PROBED.forEach(cdn -> world.fail(cdn, FailureClass.STATUS));
+        world.run(Duration.ofSeconds(110));
+
+        refusesWrites();
+        assertThat(world.published().of(SORRY)).isEqualTo(Shares.WHOLE);
+        PROBED.forEach(world::repair);
+        refusesWrites();
+
+        assertThat(world.published().of(SORRY)).isZero();
+        assertThat(world.provider.generations())
+                .extracting(Generation::sequence)
+                .startsWith(1L, 2L, 3L);
+    }
+
+    @Test
+    void a_pin_to_a_failing_cdn_takes_one_plan_however_often_writes_fail() {
+        world.fail(A, FailureClass.STATUS);
+        world.run(Duration.ofSeconds(10));
+        long plans = plans();
+        world.interventions()
+                .put(new Intervention.Pin(
+                        "p1", WWW, Optional.empty(), Shares.inProportion(Map.of(A, 1L, B, 1L)), claim()));
+
+        refusesWrites();
+
+        assertThat(world.published().of(A)).isEqualTo(5_000);
+        assertThat(plans()).isEqualTo(plans + 1);
+    }
+
+    @Test
+    void a_failover_that_is_withdrawn_does_not_count_for_the_changes_of_the_hour() {
+        List<Instant> changes = world.stored.get(WWW).changes();
+        world.provider.condition(Condition.READ_ONLY);
+        world.fail(A, FailureClass.STATUS);
+        world.run(Duration.ofSeconds(5));
+        assertThat(world.stored.get(WWW).changes()).hasSize(changes.size() + 1);
+
+        world.repair(A);
+        world.run(Duration.ofSeconds(10));
+
+        assertThat(world.stored.get(WWW).changes()).isEqualTo(changes);
+    }
+
+    @Test
+    void a_drain_that_has_ended_is_not_written_late_because_another_one_lasts() {
+        world.interventions().put(new Intervention.Drain("d1", ORIGIN, new TreeSet<>(), new TreeSet<>(), claim()));
+        world.provider.condition(Condition.READ_ONLY);
+        world.interventions().put(new Intervention.Drain("d2", A, new TreeSet<>(), new TreeSet<>(), claim()));
+        world.run(Duration.ofSeconds(5));
+        world.interventions().end("d2", world.now);
+
+        refusesWrites();
+
+        assertThat(world.provider.applied())
+                .allSatisfy(set -> assertThat(set.shares().of(A)).isEqualTo(5_000));
+    }
+
+    private Intervention.Claim claim() {
+        return new Intervention.Claim(
+                "operator", "maintenance", world.now, world.now.plus(Duration.ofHours(1)), new TreeSet<>());
+    }
+
+    private void refusesWrites() {
+        world.provider.condition(Condition.READ_ONLY);
+        world.run(Duration.ofSeconds(40));
+        world.provider.condition(Condition.WELL);
+        world.run(Duration.ofSeconds(35));
+    }
+
+    private long plans() {
+        return world.generation().sequence();
+    }
+
+    /** With the usual long pauses, so that no next step follows during a test. */
+    private void configure(UnaryOperator<NameSpecBuilder> change) {
+        NameSpecBuilder name = Specs.from(World.spec(Automation.AUTO).names().get(WWW))
+                .failback(Duration.ofMinutes(20), Duration.ofMinutes(40), Duration.ofMinutes(5));
+        world.configure(new TreeMap<>(Map.of(WWW, change.apply(name).build())));
+    }
+}
