@@ -82,6 +82,18 @@ class ProofOrderTest {
     }
 
     @Test
+    void a_probe_that_began_together_with_the_failed_one_is_proof_unless_its_duration_is_unknown() {
+        a(FAIL, 1_000, 0);
+        b(PASS, 1_000, 0);
+        report(1_000, 1_000);
+        assertThat(bPassedAfterAFailed()).isFalse();
+
+        b(PASS, 1_001, 1);
+        report(1_001, 1_001);
+        assertThat(bPassedAfterAFailed()).isTrue();
+    }
+
+    @Test
     void the_failure_began_with_the_first_failed_probe_of_the_newest_run() {
         a(FAIL, 1_000, 30);
         report(1_000, 1_000);
