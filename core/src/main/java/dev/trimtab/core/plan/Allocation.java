@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /**
@@ -33,10 +34,7 @@ final class Allocation {
 
         /** They go to this origin only if no other target has room: a CDN loads it less, even with a cold cache. */
         private Users last(CdnId origin) {
-            List<List<CdnId>> others = new ArrayList<>();
-            to.forEach(group ->
-                    others.add(group.stream().filter(cdn -> !cdn.equals(origin)).toList()));
-            others.removeIf(List::isEmpty);
+            List<List<CdnId>> others = new ArrayList<>(without(to, origin::equals));
             if (to.stream().anyMatch(group -> group.contains(origin))) {
                 others.add(List.of(origin));
             }
@@ -60,6 +58,14 @@ final class Allocation {
         this.limits = limits;
         this.use = use;
         start.forEach((region, bp) -> shares.put(region, new TreeMap<>(bp)));
+    }
+
+    /** Groups of targets without some of them. */
+    static List<List<CdnId>> without(List<List<CdnId>> groups, Predicate<CdnId> excluded) {
+        return groups.stream()
+                .map(group -> group.stream().filter(excluded.negate()).toList())
+                .filter(group -> !group.isEmpty())
+                .toList();
     }
 
     /** The same shares, to be continued up to another part of the limits. */

@@ -96,14 +96,15 @@ final class Departures {
         }
         // Users who may go to a sorry page would leave it at once for any target that mostly works.
         boolean pageDue = situation.cdns().anyMatch(page -> sorryPageDue(page, verdict)) && !awaitsProof();
-        Optional<CdnId> awaited = awaitedEdge(verdict);
-        List<List<CdnId>> to = ranked(other -> situation.sorryPage(other)
+        Predicate<CdnId> unproven = other -> awaitsProbe(verdict, other);
+        List<List<CdnId>> order = ranked(unproven.or(other -> situation.sorryPage(other)
                 ? pageDue && sorryPageDue(other, verdict)
                 : (pageDue && mostlyWorks(other))
-                        || (usable(other)
-                                && (situation.edge(other) || awaited.isEmpty())
-                                && !now.isBefore(mayReturnFrom(other))
-                                && TargetComparison.clearlyBetter(verdict, verdict(other))));
+                        || (!now.isBefore(mayReturnFrom(other))
+                                && TargetComparison.clearlyBetter(verdict, verdict(other)))));
+        Optional<CdnId> awaited = awaitedEdge(order, unproven);
+        List<List<CdnId>> to =
+                Allocation.without(order, unproven.or(other -> awaited.isPresent() && !situation.edge(other)));
         return to.isEmpty()
                 ? stays(
                         cdn,
@@ -121,22 +122,26 @@ final class Departures {
                 : new Departure(new Allocation.Users(region, Optional.of(cdn), heldBp(cdn), to), "");
     }
 
-    /**
-     * A working edge that comes before a proven origin, and lacks only its own proof. The origin waits for the edge's next probe: otherwise the order in which reports
-     * arrive would decide whether users bypass all CDNs.
-     */
-    private Optional<CdnId> awaitedEdge(Verdict failing) {
+    /** Whether a working edge lacks only its proof, and its next probe may still bring that. */
+    private boolean awaitsProbe(Verdict failing, CdnId cdn) {
         DetectSpec detect = situation.name().detect();
-        if (!now.isBefore(failing.since().plus(detect.interval()).plus(detect.timeout()))) {
-            return Optional.empty();
-        }
-        List<List<CdnId>> order = ranked(other -> situation.edge(other)
-                ? !now.isBefore(mayReturnFrom(other)) && TargetComparison.unproven(failing, verdict(other))
-                : !situation.sorryPage(other) && TargetComparison.clearlyBetter(failing, verdict(other)));
-        boolean origin = order.stream().flatMap(List::stream).anyMatch(other -> !situation.edge(other));
-        return origin && order.getFirst().stream().allMatch(situation::edge)
-                ? Optional.of(order.getFirst().getFirst())
-                : Optional.empty();
+        return now.isBefore(failing.since().plus(detect.interval()).plus(detect.timeout()))
+                && situation.edge(cdn)
+                && !now.isBefore(mayReturnFrom(cdn))
+                && TargetComparison.unproven(failing, verdict(cdn));
+    }
+
+    /**
+     * An unproven edge that comes before a proven origin. The origin waits for the edge's next probe: otherwise the
+     * order in which reports arrive would decide whether users bypass all CDNs.
+     */
+    private Optional<CdnId> awaitedEdge(List<List<CdnId>> order, Predicate<CdnId> unproven) {
+        List<List<CdnId>> edges = order.stream()
+                .takeWhile(group -> group.stream().allMatch(situation::edge))
+                .toList();
+        return edges.size() == order.size()
+                ? Optional.empty()
+                : edges.stream().flatMap(List::stream).filter(unproven).findFirst();
     }
 
     private Departure stays(CdnId cdn, String why) {
@@ -165,8 +170,8 @@ final class Departures {
     }
 
     /**
-     * Targets for the users of a CDN that is no longer a target: those known to work, first the ones after their hold-down, and a
-     * sorry page if no edge does. Empty when all of them fail or are drained.
+     * Targets for the users of a CDN that is no longer a target: those known to work, first the ones after their
+     * hold-down, and a sorry page if no edge does. Empty when all of them fail or are drained.
      */
     List<List<CdnId>> forRemoved() {
         Predicate<CdnId> works = to -> !situation.sorryPage(to) && usable(to);
@@ -184,8 +189,8 @@ final class Departures {
     }
 
     /**
-     * Targets for users who must go somewhere although every target fails: the sorry pages if the newest probes of all others
-     * failed, too.
+     * Targets for users who must go somewhere although every target fails: the sorry pages if the newest probes of all
+     * others failed, too. An origin with a veto or a closed gate gets them only if the name has nothing else.
      */
     List<CdnId> whenAllFail() {
         boolean dead = situation
@@ -195,25 +200,35 @@ final class Departures {
                                 && verdict(cdn).evidence().last().ratio() >= NEARLY_ALL));
         List<CdnId> pages = situation
                 .cdns()
-                .filter(page -> dead && situation.sorryPage(page) && !refused.test(page))
+                .filter(page -> dead && situation.sorryPage(page))
                 .toList();
-        return pages.isEmpty()
-                ? situation.cdns().filter(cdn -> !situation.sorryPage(cdn)).toList()
-                : pages;
+        List<CdnId> probed =
+                situation.cdns().filter(cdn -> !situation.sorryPage(cdn)).toList();
+        List<CdnId> open =
+                probed.stream().filter(cdn -> situation.barred(cdn).isEmpty()).toList();
+        return !pages.isEmpty() ? pages : open.isEmpty() ? probed : open;
     }
 
-    /**
-     * Targets for the users of a full one, also an edge that users left and that works again.
-     *
-     * @param urgent whether others have to stay on a failing target or a sorry page; otherwise the edge must have worked for a
-     *     while, and users must be allowed to return to it
-     */
-    List<List<CdnId>> insteadOf(CdnId full, boolean urgent) {
+    /** Which of the healthy edges that users have left may take users of a full target. */
+    enum Recovered {
+        /** All of them: otherwise other users have to stay on a failing target or a sorry page. */
+        ANY,
+        /** Those that have worked for a while, if users may return to them now. */
+        ALLOWED,
+        /** Also those that lack only an operator's approval. */
+        IF_APPROVED
+    }
+
+    /** Targets for the users of a full one. */
+    List<List<CdnId>> insteadOf(CdnId full, Recovered recovered) {
         return ranked(to -> !to.equals(full)
                 && !situation.sorryPage(to)
                 && verdict(to).state() == Verdict.State.HEALTHY
                 && !now.isBefore(mayReturnFrom(to))
-                && (urgent || situation.in(region, to) || (returns.allowed(region, to) && worksAgain(to))));
+                && (recovered == Recovered.ANY
+                        || situation.in(region, to)
+                        || ((recovered == Recovered.ALLOWED ? returns.allowed(region, to) : returns.open())
+                                && (situation.rested(region, to) || worksAgain(to)))));
     }
 
     /** Whether it has not failed for five minutes if users left it. */
@@ -243,8 +258,7 @@ final class Departures {
                                                 || TargetComparison.gains(verdict(cdn), verdict(other))
                                                 || TargetComparison.likelyGain(verdict(cdn), verdict(other))),
                                 // Otherwise the next step of a return would move many of them again.
-                                other -> situation.in(region, other)
-                                        || (returns.allowed(region, other) && situation.rested(region, other)));
+                                other -> situation.in(region, other) || returns.allowed(region, other));
                         leave(all, cdn, heldBp(cdn) - most, to, "");
                     }
                 });
@@ -252,18 +266,15 @@ final class Departures {
     }
 
     private void leave(List<Departure> all, CdnId cdn, int bp, List<List<CdnId>> ranked, String stays) {
-        List<List<CdnId>> to = new ArrayList<>();
-        ranked.forEach(group ->
-                to.add(group.stream().filter(other -> !other.equals(cdn)).toList()));
-        to.removeIf(List::isEmpty);
+        List<List<CdnId>> to = Allocation.without(ranked, cdn::equals);
         if (bp > 0 && (!to.isEmpty() || !stays.isEmpty())) {
             all.add(new Departure(new Allocation.Users(region, Optional.of(cdn), bp, to), to.isEmpty() ? stays : ""));
         }
     }
 
     /**
-     * Targets that may take users, the best first: those with users by their weights, standbys, recovered edges that users have
-     * not returned to yet, an origin, and the sorry page last.
+     * Targets that may take users, the best first: those with users by their weights, standbys, recovered edges that
+     * users have not returned to yet, an origin, and the sorry page last.
      */
     List<List<CdnId>> ranked(Predicate<CdnId> may) {
         return ranked(
@@ -313,8 +324,9 @@ final class Departures {
     }
 
     /**
-     * From when an edge that users have left may take them back: after it has worked for one TTL, and after five minutes
-     * in any case. Two CDNs that fail alternately then do not push users back and forth. Users on a sorry page do not wait.
+     * From when an edge that users have left may take them back: after it has worked for one TTL, and after five
+     * minutes in any case. Two CDNs that fail alternately then do not push users back and forth. Users on a sorry page
+     * do not wait.
      */
     private Instant mayReturnFrom(CdnId cdn) {
         boolean left = situation.edge(cdn)
@@ -329,9 +341,10 @@ final class Departures {
     }
 
     /**
-     * Until when users wait on a failing edge, because every other edge failed recently too: users may not go back to it
-     * yet, or the fault is younger than one TTL and the other edge has been healthy for less than five minutes. A short
-     * fault would be over before users follow a DNS change. Empty when users need not wait, or no other edge works.
+     * Until when users wait on a failing edge, because every other edge failed recently too: users may not go back to
+     * it yet, or the fault is younger than one TTL and the other edge has been healthy for less than five minutes. A
+     * short fault would be over before users follow a DNS change. Empty when users need not wait, or no other edge
+     * works.
      */
     private Optional<Instant> waitsForOthers(Verdict failing) {
         return situation
@@ -371,8 +384,9 @@ final class Departures {
     }
 
     /**
-     * Whether a drained CDN may keep or get users as a last resort: every drain of it allows that, the CDN is healthy, and
-     * every other edge became unhealthy after the drain began. The operator knew about an edge that was unhealthy before.
+     * Whether a drained CDN may keep or get users as a last resort: every drain of it allows that, the CDN is healthy,
+     * and every other edge became unhealthy after the drain began. The operator knew about an edge that was unhealthy
+     * before.
      */
     boolean lastResort(CdnId drained) {
         Optional<Instant> began = situation
@@ -403,8 +417,9 @@ final class Departures {
     }
 
     /**
-     * The largest share of a partly failing target: at least half of its configured share, or a small one when many requests
-     * fail. Each step may move twice the share moved so far: the other CDN has carried that, and is still better.
+     * The largest share of a partly failing target: at least half of its configured share, or a small one when many
+     * requests fail. Each step may move twice the share moved so far: the other CDN has carried that, and is still
+     * better.
      */
     private int reducedBp(CdnId cdn) {
         if (situation.division() == ShareDivision.ONE_OF || situation.weight(region, cdn) == 0) {
@@ -417,7 +432,9 @@ final class Departures {
         return Math.max(Math.min(least, heldBp(cdn)), heldBp(cdn) - step);
     }
 
-    /** Whether a partial move helps. Requires a quorum for DEGRADED: the newest probes alone may come from one network. */
+    /**
+     * Whether a partial move helps. Requires a quorum for DEGRADED: the newest probes alone may come from one network.
+     */
     private boolean gains(RegionId where, CdnId cdn) {
         Verdict verdict = situation.verdict(where, cdn);
         return verdict.state() == Verdict.State.DEGRADED

@@ -6,6 +6,7 @@ import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.name.Shares;
 import dev.trimtab.core.observe.LoadSignals;
+import dev.trimtab.core.plan.Departures.Recovered;
 import dev.trimtab.core.plan.Planner.Proposal;
 import dev.trimtab.core.plan.Planner.Refused;
 import dev.trimtab.core.spec.FailbackSpec;
@@ -17,6 +18,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -72,31 +74,52 @@ final class GoalMoves {
         Plan byWeight = goal().from(
                         same,
                         Shares.WHOLE,
-                        (region, cdn) -> refused.refuses(region, cdn) || returning ? 0 : mayGain(region, cdn),
+                        (region, cdn) -> refused.refuses(region, cdn) || returning
+                                ? 0
+                                : Math.min(mayGain(region, cdn), trustedBp(region, cdn)),
                         (region, cdn) -> mayLeave(region, cdn) && !(situation.in(region, cdn) && away(region)));
         noteSignals();
         double part = part(same, byWeight);
-        Plan plan = same.toward(byWeight, part);
-        List<CapacityLimits.Limit> exceeded = limits.exceeded(plan);
-        if (!exceeded.isEmpty()) {
-            plan = relieved(refused, exceeded, plan);
-        }
+        Plan weighted = same.toward(byWeight, part);
+        boolean limited = part < 1
+                || !limits.exceeded(weighted).isEmpty()
+                || goal().limited()
+                || !situation.signals().equals(LoadSignals.NONE);
+        Predicate<Plan> worthAWrite = plan -> same.shares().keySet().stream()
+                .anyMatch(region -> !small(region, same.in(region), plan.in(region), limited));
+        Plan allowed = relieved(refused, weighted, Recovered.ALLOWED);
+        // The operator approves all users that a full target gives up, not only the first step of a return.
+        boolean asks = failback().mode() == FailbackSpec.Mode.MANUAL && !worthAWrite.test(allowed);
+        Plan plan = asks ? same.inWholeParts(relieved(refused, weighted, Recovered.IF_APPROVED)) : allowed;
         for (CapacityLimits.Limit limit : limits.exceeded(same)) {
             for (RegionId region : limit.regions()) {
                 if (plan.in(region).of(limit.cdn()) < same.in(region).of(limit.cdn())) {
-                    notes.accept(region, limit.cdn() + " had more users than it can serve: " + limit);
+                    notes.accept(
+                            region,
+                            limit.cdn() + " had more users than it can serve: " + limit
+                                    + (asks ? ReturnConditions.ASKS_FIRST : ""));
                 }
             }
         }
-        boolean limited = part < 1
-                || !exceeded.isEmpty()
-                || goal().limited()
-                || !situation.signals().equals(LoadSignals.NONE);
-        Plan moved = plan;
-        return same.shares().keySet().stream()
-                        .allMatch(region -> small(region, same.in(region), moved.in(region), limited))
-                ? Optional.empty()
-                : Proposal.of(situation, Why.REBALANCE, same, moved, false);
+        return worthAWrite.test(plan) ? Proposal.of(situation, Why.REBALANCE, same, plan, asks) : Optional.empty();
+    }
+
+    /**
+     * The largest share that a rebalancing gives a target now. A return has proven only the configured share. So while another
+     * failure would be a relapse, it gets the users of targets that are out in steps, too.
+     */
+    private int trustedBp(RegionId region, CdnId cdn) {
+        if (situation.targetStates().allIn()
+                || situation.division() == ShareDivision.ONE_OF
+                || !situation.standing(region, cdn).relapses().justBack(failback(), situation.now())) {
+            return Shares.WHOLE;
+        }
+        boolean pauses = situation
+                .changed()
+                .filter(last -> returns.justStepped(last.at()))
+                .isPresent();
+        int step = pauses ? 0 : failback().stepMaxBp();
+        return Math.max(situation.configuredBp(region, cdn), situation.publishedBp(region, cdn) + step);
     }
 
     /** Notes the targets in use that signals keep from getting more users. */
@@ -123,13 +146,16 @@ final class GoalMoves {
     }
 
     /** Targets above their limits give up as many users as they must, as far as others have room for them. */
-    private Plan relieved(Refused refused, List<CapacityLimits.Limit> exceeded, Plan plan) {
+    private Plan relieved(Refused refused, Plan plan, Recovered recovered) {
+        List<CapacityLimits.Limit> exceeded = limits.exceeded(plan);
         Refused full = refused;
         for (CapacityLimits.Limit limit : exceeded) {
             full = full.with(limit);
         }
         Plan best = plan;
-        for (int more = situation.division() == ShareDivision.ONE_OF ? 10 : 0; more <= 10; more++) {
+        for (int more = situation.division() == ShareDivision.ONE_OF ? 10 : 0;
+                more <= 10 && excess(exceeded, best) > 0;
+                more++) {
             TreeMap<TargetStates.Key, Allocation.Users> leaving = new TreeMap<>();
             for (CapacityLimits.Limit limit : exceeded) {
                 double part = Math.min(1, limits.excess(limit, plan) + more / 10.0);
@@ -138,7 +164,7 @@ final class GoalMoves {
                     leaving.merge(
                             new TargetStates.Key(region, limit.cdn()),
                             new Allocation.Users(
-                                    region, Optional.of(limit.cdn()), users, elsewhere(full, region, limit, false)),
+                                    region, Optional.of(limit.cdn()), users, elsewhere(full, region, limit, recovered)),
                             (one, other) -> one.bp() > other.bp() ? one : other);
                 }
             }
@@ -148,9 +174,6 @@ final class GoalMoves {
             Plan next = allocation.plan();
             if (excess(exceeded, next) < excess(exceeded, best)) {
                 best = next;
-            }
-            if (excess(exceeded, best) == 0) {
-                return best;
             }
         }
         return best;
@@ -233,25 +256,28 @@ final class GoalMoves {
         Plan current = situation.published();
         List<Allocation.Users> all = new ArrayList<>();
         current.shares()
-                .forEach((region, shares) -> situation.removed(shares).forEach(cdn -> {
-                    Departures departures = new Departures(situation, region, other -> refused.refuses(region, other));
-                    List<List<CdnId>> to = departures.forRemoved();
-                    all.add(new Allocation.Users(
-                            region,
-                            Optional.of(cdn),
-                            shares.of(cdn),
-                            to.isEmpty() ? List.of(departures.whenAllFail()) : to));
-                }));
+                .forEach((region, shares) -> situation
+                        .removed(shares)
+                        .forEach(cdn -> all.add(new Allocation.Users(
+                                region, Optional.of(cdn), shares.of(cdn), forRemoved(region, refused)))));
         if (all.isEmpty()) {
             return current;
         }
         Allocation allocation = new Allocation(situation, limits, situation.use(), CapacityLimits.basisPoints(current));
         List<Allocation.Users> left =
-                allocation.moveWithRoom(all, (region, limit) -> elsewhere(refused, region, limit, false));
+                allocation.moveWithRoom(all, (region, limit) -> elsewhere(refused, region, limit, Recovered.ALLOWED));
         // Cold caches load an origin for some time. That is better than a CDN without capacity.
         Allocation direct = allocation.with(CapacityLimits.Use.DIRECT);
         direct.force(direct.move(left), new TreeMap<>());
         return direct.plan();
+    }
+
+    /** These users cannot stay. So a target or region that is refused still comes before targets that fail. */
+    private List<List<CdnId>> forRemoved(RegionId region, Refused refused) {
+        Departures all = new Departures(situation, region, cdn -> false);
+        List<List<CdnId>> allowed = new Departures(situation, region, cdn -> refused.refuses(region, cdn)).forRemoved();
+        List<List<CdnId>> to = allowed.isEmpty() ? all.forRemoved() : allowed;
+        return to.isEmpty() ? List.of(all.whenAllFail()) : to;
     }
 
     /**
@@ -465,18 +491,15 @@ final class GoalMoves {
 
     // ---- room for others
 
-    /**
-     * Where users of a full target may go.
-     *
-     * @param urgent whether others need their places, because their target fails
-     */
-    List<List<CdnId>> elsewhere(Refused refused, RegionId region, CapacityLimits.Limit full, boolean urgent) {
+    /** Where users of a full target may go. */
+    List<List<CdnId>> elsewhere(Refused refused, RegionId region, CapacityLimits.Limit full, Recovered recovered) {
         boolean stay = situation.pin(region).isPresent()
                 || refused.regions().contains(region)
                 || !situation.verdict(region, full.cdn()).state().usable();
         return stay
                 ? List.of()
-                : new Departures(situation, region, cdn -> refused.refuses(region, cdn)).insteadOf(full.cdn(), urgent);
+                : new Departures(situation, region, cdn -> refused.refuses(region, cdn))
+                        .insteadOf(full.cdn(), recovered);
     }
 
     /** Which part of a move the capacities allow. */

@@ -150,13 +150,7 @@ record GoalShares(Situation situation, Plan plan, boolean limited, boolean enoug
         for (RegionId region : situation.regions()) {
             TreeMap<CdnId, Integer> keep = new TreeMap<>(Objects.requireNonNull(base.get(region)));
             start.put(region, keep);
-            List<List<CdnId>> to = new Departures(situation, region, cdn -> refused.test(region, cdn))
-                    .ranked(cdn -> !situation.sorryPage(cdn)
-                            && situation.in(region, cdn)
-                            && !situation.ending(cdn)
-                            && (situation.current().isEmpty()
-                                    ? situation.verdict(region, cdn).state().usable()
-                                    : situation.verdict(region, cdn).state() == Verdict.State.HEALTHY));
+            List<List<CdnId>> to = takers(situation, region, refused);
             if (to.isEmpty() || situation.pin(region).isPresent()) {
                 continue;
             }
@@ -201,6 +195,17 @@ record GoalShares(Situation situation, Plan plan, boolean limited, boolean enoug
                 return allocation;
             }
         }
+    }
+
+    /** The targets that get users by weight, the best first. A first plan also uses those that fail partly. */
+    static List<List<CdnId>> takers(Situation situation, RegionId region, BiPredicate<RegionId, CdnId> refused) {
+        return new Departures(situation, region, cdn -> refused.test(region, cdn))
+                .ranked(cdn -> !situation.sorryPage(cdn)
+                        && situation.in(region, cdn)
+                        && !situation.ending(cdn)
+                        && (situation.current().isEmpty()
+                                ? situation.verdict(region, cdn).state().usable()
+                                : situation.verdict(region, cdn).state() == Verdict.State.HEALTHY));
     }
 
     private static int withoutTarget(SortedMap<CdnId, Integer> shares) {

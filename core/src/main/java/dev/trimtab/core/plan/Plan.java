@@ -68,6 +68,15 @@ public record Plan(SteeredName name, SortedMap<RegionId, Shares> shares, SortedM
         return new Plan(name, between, new TreeMap<>());
     }
 
+    /**
+     * The way to another plan, shortened to whole parts of 5 points. An operator approves exact shares, so these must not change
+     * with every reading of the demand, or while a cache warms up.
+     */
+    Plan inWholeParts(Plan to) {
+        int moved = moved(to);
+        return moved == 0 ? to : toward(to, (double) (moved / GoalMoves.MORE_BP * GoalMoves.MORE_BP) / moved);
+    }
+
     public boolean sameSharesAs(Plan other) {
         return name.equals(other.name) && shares.equals(other.shares);
     }

@@ -235,6 +235,8 @@ public final class Planner {
                     .noneMatch(cdn -> !situation.sorryPage(cdn)
                             && situation.verdict(region, cdn).state().usable())) {
                 note(region, "no target is known to work");
+            } else if (GoalShares.takers(situation, region, refused::refuses).isEmpty()) {
+                note(region, "every target that works is drained, excluded or ends");
             }
         }
         return notes.isEmpty()
@@ -268,14 +270,14 @@ public final class Planner {
         // A drain moves users of other regions only where automation may.
         boolean alone =
                 why == Why.RELIEF || (why == Why.OPERATOR && situation.name().automation() != Automation.AUTO);
+        Departures.Recovered recovered = why == Why.FAILOVER ? Departures.Recovered.ANY : Departures.Recovered.ALLOWED;
         List<Allocation.Users> left = alone
                 ? allocation.move(leaving)
                 : overloaded(
                         why,
                         allocation,
                         allocation.moveWithRoom(
-                                leaving,
-                                (region, limit) -> towardsGoal.elsewhere(refused, region, limit, why == Why.FAILOVER)));
+                                leaving, (region, limit) -> towardsGoal.elsewhere(refused, region, limit, recovered)));
         if (why == Why.RELIEF) {
             leaving.stream().filter(users -> !left.contains(users)).forEach(users -> {
                 CdnId from = users.from().orElseThrow();
@@ -312,16 +314,10 @@ public final class Planner {
                 early.add(region);
             }
         }
-        Plan plan = left.isEmpty() ? allocation.plan() : inParts(base, allocation.plan());
+        Plan plan = !left.isEmpty() && situation.name().automation() == Automation.RECOMMEND
+                ? base.inWholeParts(allocation.plan())
+                : allocation.plan();
         return Proposal.of(situation, why, base, plan, false).map(moves -> moves.withEarly(early));
-    }
-
-    /** An operator approves exact shares. So they change only in large parts while a limit rises, such as with a cold cache. */
-    private Plan inParts(Plan base, Plan plan) {
-        int moved = base.moved(plan);
-        return situation.name().automation() == Automation.RECOMMEND && moved > 0
-                ? base.toward(plan, (double) (moved / GoalMoves.MORE_BP * GoalMoves.MORE_BP) / moved)
-                : plan;
     }
 
     /** Where all users move or none, a working edge with too little capacity is better than a dead one. */

@@ -60,7 +60,7 @@ final class ReturnConditions {
                         standing.state() instanceof TargetState.Eased last && justStepped(last.steppedAt()));
     }
 
-    private boolean justStepped(Instant at) {
+    boolean justStepped(Instant at) {
         return now.isBefore(at.plus(failback.stepEvery()));
     }
 
@@ -107,8 +107,12 @@ final class ReturnConditions {
 
     /** Whether operators let users return to a target now: no freeze, an open window, and no approval missing. */
     boolean allowed(RegionId region, CdnId cdn) {
+        return open() && !asksFirst(region, cdn);
+    }
+
+    /** Whether the window for returns is open, and no freeze holds them. */
+    boolean open() {
         return windowOpen()
-                && !asksFirst(region, cdn)
                 && situation
                         .interventions()
                         .freezeOf(situation.name().name(), Intervention.Freeze.Scope.RETURNS)
@@ -116,7 +120,7 @@ final class ReturnConditions {
     }
 
     /** Whether a return begins only with an operator's approval. It is offered between the steps of others, too. */
-    private boolean asksFirst(RegionId region, CdnId cdn) {
+    boolean asksFirst(RegionId region, CdnId cdn) {
         return failback.mode() == FailbackSpec.Mode.MANUAL
                 && situation.standing(region, cdn).away();
     }

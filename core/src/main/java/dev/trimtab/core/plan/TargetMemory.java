@@ -99,7 +99,7 @@ public final class TargetMemory {
 
     /** Users have left it, or would not be sent to it, because it fails. */
     private StateWithRelapses failed(StateWithRelapses standing) {
-        boolean returned = now.isBefore(standing.relapses().backAt().plus(failback.holdDownMax()));
+        boolean returned = standing.relapses().justBack(failback, now);
         boolean relapse = returned || (standing.afterFault() && !(standing.state() instanceof TargetState.Eased));
         StateWithRelapses counted = relapse ? standing.with(standing.relapses().oneMore(now)) : standing;
         return counted.with(new TargetState.Out(now, counted.relapses().holdDown(failback, now), Optional.empty()));
@@ -108,7 +108,7 @@ public final class TargetMemory {
     /** A target that users left: it gets more of them with an accepted step, and is in use again at its full share. */
     private StateWithRelapses back(
             StateWithRelapses standing, TargetState left, RegionId region, CdnId cdn, int before, int after) {
-        boolean steps = after > before && (because(Why.RETURN) || because(Why.RELIEF));
+        boolean steps = after > before && isStep(region, cdn);
         StateWithRelapses counted =
                 standing.afterFault() ? standing.with(standing.relapses().back(now)) : standing;
         boolean begun = steps || left instanceof TargetState.Returning || returns.over(left, region, cdn);
@@ -124,6 +124,20 @@ public final class TargetMemory {
         return left instanceof TargetState.Returning returning
                 ? standing.with(new TargetState.Returning(after, now, returning.since()))
                 : counted.with(new TargetState.Returning(after, now, now));
+    }
+
+    /**
+     * Whether the users that a target gains are a step of its return. Those of a full or partly failing target are one, too, but
+     * they neither end a hold-down nor replace an approval.
+     */
+    private boolean isStep(RegionId region, CdnId cdn) {
+        Planner.Proposal moves = accepted.orElseThrow();
+        return switch (moves.why()) {
+            case RETURN -> true;
+            case RELIEF, REBALANCE ->
+                situation.rested(region, cdn) && (moves.begins() || !returns.asksFirst(region, cdn));
+            case FIRST, FAILOVER, OPERATOR -> false;
+        };
     }
 
     private boolean complete(RegionId region, CdnId cdn) {

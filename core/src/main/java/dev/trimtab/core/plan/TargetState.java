@@ -80,11 +80,6 @@ public sealed interface TargetState {
      * @param since when the return began; a cache without a reported hit ratio counts as cold for some time after it
      */
     record Returning(int capBp, Instant steppedAt, Instant since) implements TargetState {
-        /** A return that begins now. */
-        static Returning from(int capBp, Instant now) {
-            return new Returning(capBp, now, now);
-        }
-
         @Override
         public TargetState upTo(Instant now) {
             return new Returning(capBp, ClockSkewGuard.happened(steppedAt, now), ClockSkewGuard.happened(since, now));
@@ -124,6 +119,11 @@ public sealed interface TargetState {
 
         public Relapses back(Instant now) {
             return new Relapses(penalty, at, now);
+        }
+
+        /** Whether users returned so recently that another failure is a relapse. */
+        boolean justBack(FailbackSpec failback, Instant now) {
+            return now.isBefore(backAt.plus(failback.holdDownMax()));
         }
 
         Relapses upTo(Instant now) {

@@ -1,0 +1,97 @@
+package dev.trimtab.core.plan;
+
+import static dev.trimtab.core.plan.PlanBench.A;
+import static dev.trimtab.core.plan.PlanBench.AF;
+import static dev.trimtab.core.plan.PlanBench.B;
+import static dev.trimtab.core.plan.PlanBench.EU;
+import static dev.trimtab.core.plan.PlanBench.ORIGIN;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.trimtab.builder.Specs;
+import dev.trimtab.core.health.Verdict.State;
+import dev.trimtab.core.intervention.Intervention;
+import dev.trimtab.core.intervention.Interventions;
+import dev.trimtab.core.name.CdnId;
+import dev.trimtab.core.spec.CdnSpec;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeSet;
+import org.junit.jupiter.api.Test;
+
+/** Users who have no target, in a first plan or after their CDN was removed, get none that is dead, drained or vetoed. */
+class ExcludedTargetsTest {
+    private static final CdnId C = new CdnId("c");
+    private static final Duration MOMENT = Duration.ofSeconds(10);
+
+    private final PlanBench bench = new PlanBench(Map.of(EU, 5_000, AF, 5_000));
+
+    @Test
+    void a_first_plan_waits_while_only_a_vetoed_origin_works() {
+        vetoOrigin();
+        List.of(A, B).forEach(cdn -> bench.says(cdn, State.UNHEALTHY, 1));
+
+        assertThat(bench.offered().holds()).isTrue();
+        assertThat(bench.offered().because()).contains("every target that works is drained, excluded or ends");
+
+        bench.says(B, State.HEALTHY, 0);
+        bench.round();
+        assertThat(bench.share(B)).isEqualTo(10_000);
+    }
+
+    @Test
+    void a_first_plan_waits_while_only_a_drained_edge_works() {
+        List.of(A, ORIGIN).forEach(cdn -> bench.says(cdn, State.UNHEALTHY, 1));
+        Intervention.Claim claim = new Intervention.Claim(
+                "operator", "maintenance", bench.now, bench.now.plus(Duration.ofHours(1)), new TreeSet<>());
+        bench.interventions = Interventions.at(
+                bench.now, List.of(new Intervention.Drain("d1", B, new TreeSet<>(), new TreeSet<>(), claim)));
+
+        assertThat(bench.offered().holds()).isTrue();
+        assertThat(bench.offered().because()).contains("every target that works is drained, excluded or ends");
+    }
+
+    @Test
+    void users_of_a_removed_cdn_get_no_vetoed_origin_when_all_edges_fail() {
+        vetoOrigin();
+        publishAndRemoveC();
+        List.of(A, B).forEach(cdn -> bench.says(EU, cdn, State.UNHEALTHY, 1));
+        bench.says(AF, A, State.UNHEALTHY, 1);
+
+        bench.after(MOMENT);
+
+        assertThat(bench.share(EU, C)).isZero();
+        assertThat(bench.share(EU, ORIGIN)).isZero();
+    }
+
+    @Test
+    void users_of_a_removed_cdn_get_no_dead_edge_in_a_region_whose_failover_waits() {
+        bench.cdn(Specs.edge(B).regionCapBp(EU, 1_000));
+        bench.cdn(Specs.origin(ORIGIN).maxShareBp(1));
+        publishAndRemoveC();
+        int before = bench.share(EU, A);
+        bench.says(A, State.UNHEALTHY, 1);
+
+        bench.after(MOMENT);
+
+        assertThat(bench.share(AF, A)).isZero();
+        assertThat(bench.share(EU, C)).isZero();
+        assertThat(bench.share(EU, A)).isEqualTo(before);
+    }
+
+    private void vetoOrigin() {
+        bench.cdn(Specs.origin(ORIGIN)
+                .bypass(new CdnSpec.Bypass(
+                        Optional.empty(), Optional.empty(), MOMENT, Optional.of("it holds the accounts"))));
+    }
+
+    private void publishAndRemoveC() {
+        bench.edge(C, 100);
+        bench.says(C, State.HEALTHY, 0);
+        bench.round();
+        bench.cdns.remove(C);
+        bench.weights.remove(C);
+        bench.verdicts.values().forEach(region -> region.remove(C));
+    }
+}

@@ -1,0 +1,148 @@
+package dev.trimtab.core.plan;
+
+import static dev.trimtab.core.plan.PlanBench.A;
+import static dev.trimtab.core.plan.PlanBench.B;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.trimtab.builder.Specs;
+import dev.trimtab.core.health.Verdict.State;
+import dev.trimtab.core.name.CdnId;
+import dev.trimtab.core.name.RegionId;
+import dev.trimtab.core.safety.Decision;
+import dev.trimtab.core.spec.FailbackSpec;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+
+/** An edge that has recovered also gets users for other reasons than its return. These moves respect its steps and approvals. */
+class RecoveredEdgeTest {
+    private static final CdnId C = new CdnId("c");
+    private static final Duration MOMENT = Duration.ofSeconds(10);
+    private static final Duration STEP = Duration.ofMinutes(5);
+
+    private final PlanBench bench = new PlanBench();
+
+    @Test
+    void soon_after_its_return_an_edge_gets_more_than_its_configured_share_in_steps() {
+        withThirdEdge();
+        failsAndRecovers(Duration.ofMinutes(45));
+        assertThat(bench.share(A)).isEqualTo(3_500);
+
+        getsRoomAfterAFailover();
+        assertThat(bench.share(A)).isEqualTo(5_000);
+        bench.after(STEP.minus(MOMENT));
+        assertThat(bench.share(A)).isEqualTo(5_000);
+        bench.after(MOMENT);
+        assertThat(bench.share(A)).isEqualTo(6_000);
+        bench.after(STEP);
+        assertThat(bench.share(A)).isEqualTo(7_000);
+    }
+
+    @Test
+    void long_after_its_return_an_edge_gets_more_than_its_configured_share_at_once() {
+        withThirdEdge();
+        failsAndRecovers(Duration.ofHours(2));
+
+        getsRoomAfterAFailover();
+
+        assertThat(bench.share(A)).isEqualTo(7_000);
+    }
+
+    @Test
+    void an_operator_approves_all_users_that_a_full_edge_gives_up_and_no_others() {
+        bench.name.failback(FailbackSpec.Mode.MANUAL);
+        bench.approves = false;
+        failsAndRecovers(Duration.ofMinutes(30));
+        bench.cdn(Specs.edge(B).maxShareBp(6_000));
+        bench.cdn(Specs.origin(PlanBench.ORIGIN).maxShareBp(1));
+        bench.after(Duration.ofMinutes(3));
+        assertThat(bench.share(A)).isZero();
+        assertThat(offeredBp()).isEqualTo(4_000);
+        assertThat(bench.offered().because()).contains("b had more users than it can serve", "approval");
+
+        bench.approves = true;
+        bench.after(MOMENT);
+        bench.approves = false;
+        bench.after(STEP.minus(MOMENT));
+        assertThat(bench.share(A)).isEqualTo(4_000);
+        bench.after(MOMENT);
+        assertThat(bench.share(A)).as("the approved return continues").isEqualTo(5_000);
+    }
+
+    @Test
+    void a_full_edge_asks_for_approval_during_the_hold_down_of_a_recovered_one() {
+        bench.name.failback(FailbackSpec.Mode.MANUAL);
+        bench.approves = false;
+        failsAndRecovers(Duration.ofMinutes(6));
+        bench.cdn(Specs.edge(B).maxShareBp(6_000));
+        bench.cdn(Specs.origin(PlanBench.ORIGIN).maxShareBp(1));
+        bench.after(MOMENT);
+        assertThat(offeredBp()).isEqualTo(4_000);
+
+        bench.approves = true;
+        bench.after(MOMENT);
+        bench.approves = false;
+        bench.after(Duration.ofHours(1));
+        assertThat(bench.share(A)).isEqualTo(4_000);
+        assertThat(offeredBp()).as("the return needs its own approval").isEqualTo(5_000);
+    }
+
+    @Test
+    void after_a_short_hold_down_a_full_edge_is_relieved_in_one_write_which_counts_as_a_step() {
+        bench.name.failback(Duration.ofMinutes(2), Duration.ofMinutes(8), STEP);
+        failsAndRecovers(Duration.ofMinutes(2));
+        bench.cdn(Specs.edge(B).maxShareBp(6_000));
+        bench.cdn(Specs.origin(PlanBench.ORIGIN).maxShareBp(1));
+        bench.moves.clear();
+
+        bench.after(STEP);
+
+        assertThat(bench.moves).containsExactly(Move.REBALANCE);
+        assertThat(bench.share(A)).isEqualTo(4_000);
+    }
+
+    @Test
+    void users_who_leave_a_partly_failing_edge_begin_no_return_without_approval() {
+        bench.name.failback(FailbackSpec.Mode.MANUAL);
+        bench.approves = false;
+        failsAndRecovers(Duration.ofMinutes(30));
+        bench.says(B, State.DEGRADED, 0.1);
+        bench.after(MOMENT);
+        int relief = bench.share(A);
+        assertThat(relief).isEqualTo(1_000);
+
+        bench.says(B, State.HEALTHY, 0);
+        bench.after(Duration.ofHours(1));
+
+        assertThat(bench.share(A)).isEqualTo(relief);
+    }
+
+    private void withThirdEdge() {
+        bench.name.failback(Duration.ofMinutes(20), Duration.ofMinutes(40), STEP);
+        bench.edge(C, 100);
+        bench.says(C, State.HEALTHY, 0);
+    }
+
+    private void failsAndRecovers(Duration healthy) {
+        bench.round();
+        bench.says(A, State.UNHEALTHY, 1);
+        bench.after(MOMENT);
+        bench.says(A, State.HEALTHY, 0);
+        bench.after(healthy);
+    }
+
+    /** C fails while A has room for 40 %. By weight, A would have 70 %. */
+    private void getsRoomAfterAFailover() {
+        bench.cdn(Specs.edge(A).maxShareBp(4_000));
+        bench.says(C, State.UNHEALTHY, 1);
+        bench.after(STEP);
+        assertThat(bench.share(A)).isEqualTo(4_000);
+        bench.cdn(Specs.edge(A));
+        bench.after(MOMENT);
+    }
+
+    private int offeredBp() {
+        Decision offered = bench.offered();
+        assertThat(offered.disposition()).isEqualTo(Decision.Disposition.AWAIT_APPROVAL);
+        return offered.wanted().orElseThrow().in(RegionId.DEFAULT).of(A);
+    }
+}
