@@ -249,6 +249,7 @@ public final class Notifier implements NotificationTest, AutoCloseable {
             routes.forEach(route -> route.enqueue(step.notifications(), now));
             alertmanagers.forEach(route -> route.update(step.state().lasting(), now));
         } else {
+            sentAlone = AlertState.EMPTY;
             alertmanagers.forEach(AlertmanagerRoute::clear);
         }
     }

@@ -67,14 +67,19 @@ final class IdentityProvider implements AutoCloseable {
         this.settings = settings;
         this.http = http;
         this.clock = clock;
-        thread.scheduleWithFixedDelay(
-                () -> discover()
-                        .then(this::fetchKeys)
-                        .failure()
-                        .ifPresent(why -> LOG.debug("the cached keys stay: {}", why.message())),
-                0,
-                CHECK_EVERY.toSeconds(),
-                TimeUnit.SECONDS);
+        thread.scheduleWithFixedDelay(this::check, 0, CHECK_EVERY.toSeconds(), TimeUnit.SECONDS);
+    }
+
+    private void check() {
+        try {
+            discover()
+                    .then(this::fetchKeys)
+                    .failure()
+                    .ifPresent(why -> LOG.debug("the cached keys stay: {}", why.message()));
+        } catch (RuntimeException bug) {
+            // The next check must still run.
+            LOG.error("The check of the identity provider failed", bug);
+        }
     }
 
     SignInSettings.Oidc settings() {

@@ -339,11 +339,13 @@ public final class SignIn implements PeerControllers.Shared, AutoCloseable {
         String secret = step.map(number -> account.fingerprint() + " " + number).orElse(session.id());
         return claim(session, secret, "this one-time code was used already; wait for the next one")
                 .map(done -> {
-                    beganHere.retainAll(
-                            marks.of(SignInMarks.EMERGENCY).map(Mark::id).toList());
-                    marks.add(List.of(new Mark(
-                            SignInMarks.EMERGENCY, session.id(), session.name(), session.untilSeconds(), reason)));
-                    beganHere.add(session.id());
+                    synchronized (marks) {
+                        beganHere.retainAll(
+                                marks.of(SignInMarks.EMERGENCY).map(Mark::id).toList());
+                        marks.add(List.of(new Mark(
+                                SignInMarks.EMERGENCY, session.id(), session.name(), session.untilSeconds(), reason)));
+                        beganHere.add(session.id());
+                    }
                     ports.exchange().run();
                     return signedIn(session, SignInAudit.EMERGENCY, "with an emergency account (" + reason + ")");
                 });
@@ -367,7 +369,7 @@ public final class SignIn implements PeerControllers.Shared, AutoCloseable {
     }
 
     private static List<Event> events(Stream<Mark> uses) {
-        return uses.sorted(Comparator.comparing(Mark::untilSeconds).thenComparing(Mark::id))
+        return uses.sorted(Comparator.comparingLong(Mark::untilSeconds).thenComparing(Mark::id))
                 .map(SignIn::event)
                 .toList();
     }

@@ -7,6 +7,7 @@ import dev.trimtab.operations.port.AuditTrail;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Queue;
 import java.util.UUID;
 import java.util.concurrent.Executors;
@@ -31,6 +32,10 @@ final class SignInAudit implements AutoCloseable {
     private static final int WAITING_MAX = 1_000;
 
     private static final Duration WRITE_EVERY = Duration.ofMillis(250);
+
+    /** After a failure, so that waiting entries do not keep a troubled store busy. */
+    private static final int CYCLES_PAUSED = 20;
+
     private static final Logger LOG = LoggerFactory.getLogger(SignInAudit.class);
 
     private final AuditTrail trail;
@@ -40,11 +45,12 @@ final class SignInAudit implements AutoCloseable {
             Thread.ofPlatform().daemon().name("sign-in-audit").factory());
     private Instant hourBegan = Instant.EPOCH;
     private long refusals;
+    private int pause;
 
     SignInAudit(AuditTrail trail, InstantSource clock) {
         this.trail = trail;
         this.clock = clock;
-        thread.scheduleWithFixedDelay(this::write, 0, WRITE_EVERY.toMillis(), TimeUnit.MILLISECONDS);
+        thread.scheduleWithFixedDelay(this::runCycle, 0, WRITE_EVERY.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     void add(String actor, String action, String subject, String sentence) {
@@ -72,18 +78,32 @@ final class SignInAudit implements AutoCloseable {
         }
     }
 
+    private void runCycle() {
+        if (pause > 0) {
+            pause--;
+        } else {
+            write();
+        }
+    }
+
     private void write() {
-        for (AuditEntry entry : waiting) {
+        pause = 0;
+        for (AuditEntry entry : List.copyOf(waiting)) {
             try {
                 if (entry.action().equals(EMERGENCY)) {
                     trail.appendUrgently(entry);
-                } else {
+                    waiting.remove(entry);
+                } else if (pause == 0) {
                     trail.append(entry);
+                    waiting.remove(entry);
                 }
-                waiting.remove(entry);
             } catch (StoreException unavailable) {
                 // The store reports its own outage.
                 LOG.trace("an audit entry waits: {}", unavailable.getMessage());
+                pause = CYCLES_PAUSED;
+            } catch (RuntimeException bug) {
+                LOG.error("A sign-in cannot be written to the audit; it is only in the log", bug);
+                waiting.remove(entry);
             }
         }
     }

@@ -11,6 +11,7 @@ import com.nimbusds.jose.jwk.gen.ECKeyGenerator;
 import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.SignedJWT;
 import com.sun.net.httpserver.HttpServer;
+import com.sun.net.httpserver.HttpsServer;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -27,10 +28,17 @@ final class ScriptedIdentityProvider implements AutoCloseable {
     /** The header {@code Authorization} and the body of the last request for a token. */
     volatile String asked = "";
 
-    private final HttpServer server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+    private final HttpServer server;
 
     ScriptedIdentityProvider() throws IOException {
-        issuer = "http://127.0.0.1:" + server.getAddress().getPort();
+        this(HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0));
+    }
+
+    /** @param server bound to 127.0.0.1, and not started */
+    ScriptedIdentityProvider(HttpServer server) {
+        this.server = server;
+        issuer = (server instanceof HttpsServer ? "https" : "http") + "://127.0.0.1:"
+                + server.getAddress().getPort();
         namedIssuer = issuer;
         serve(
                 "/.well-known/openid-configuration",

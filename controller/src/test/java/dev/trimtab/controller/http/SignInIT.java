@@ -6,11 +6,16 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.PlainJWT;
+import com.sun.net.httpserver.HttpsConfigurator;
+import com.sun.net.httpserver.HttpsServer;
 import dev.trimtab.config.SpecReader;
 import dev.trimtab.core.event.Event;
 import dev.trimtab.operations.contract.DrillStoreContract;
 import dev.trimtab.secret.EmergencyAccount;
+import io.netty.pkitesting.CertificateBuilder;
+import io.netty.pkitesting.X509Bundle;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -28,6 +33,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -304,6 +310,44 @@ class SignInIT extends AgainstRunningApi {
         assertProblem(begin(), 503, "identity-provider-unavailable");
         assertThat(get("/v1/sign-in").body()).contains("\"reachable\":false");
         assertThat(get("/v1/overview").statusCode()).isEqualTo(200);
+    }
+
+    @Test
+    void a_provider_with_a_private_ca_is_trusted_only_with_its_file() throws Exception {
+        X509Bundle ca = new CertificateBuilder()
+                .subject("CN=private")
+                .setIsCertificateAuthority(true)
+                .buildSelfSigned();
+        X509Bundle own = new CertificateBuilder()
+                .subject("CN=provider")
+                .addSanIpAddress("127.0.0.1")
+                .buildIssuedBy(ca);
+        SSLContext tls = SSLContext.getInstance("TLS");
+        tls.init(own.toKeyManagerFactory().getKeyManagers(), null, null);
+        HttpsServer server = HttpsServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+        server.setHttpsConfigurator(new HttpsConfigurator(tls));
+        try (ScriptedIdentityProvider secure = new ScriptedIdentityProvider(server)) {
+            String variables = "TRIMTAB_OIDC_ISSUER=" + secure.issuer
+                    + "\nTRIMTAB_OIDC_CLIENT_ID=trimtab\nTRIMTAB_OIDC_ROLES=a=viewer";
+            restart(variables);
+            assertProblem(begin(), 503, "identity-provider-unavailable");
+
+            restart(
+                    variables,
+                    "TRIMTAB_OIDC_CA_FILE=" + Files.writeString(directory.resolve("ca"), ca.getCertificatePEM()));
+            assertThat(begin().body()).contains(secure.issuer + "/auth?");
+        }
+    }
+
+    @Test
+    void one_name_cannot_sign_in_without_end_and_stops_no_other() throws Exception {
+        for (int i = 0; i < 200; i++) {
+            assertThat(signIn(link()).statusCode()).isEqualTo(201);
+        }
+        assertRefused(link(), "api-token has signed in 200 times");
+
+        token = RunningApi.tokenOf(Caller.Role.VIEWER);
+        assertThat(signedIn(link()).path("permissions")).hasToString("[\"view\"]");
     }
 
     private void emergencyAccounts(String lines) throws IOException {

@@ -1,0 +1,4 @@
+@NullMarked
+package dev.trimtab.controller.signin;
+
+import org.jspecify.annotations.NullMarked;
