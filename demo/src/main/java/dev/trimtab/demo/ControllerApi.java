@@ -68,6 +68,12 @@ final class ControllerApi {
         }
     }
 
+    /** A URL that signs one person in to the console; empty if the controller does not answer. */
+    Optional<String> signInLink() throws InterruptedException {
+        return post("/v1/sign-in-links", "{}")
+                .map(made -> base + "/console/sign-in#link=" + made.path("link").asText());
+    }
+
     /** The events after a cursor, or from the oldest available one if the cursor is empty. */
     ApiEvent.Page events(String after) throws InterruptedException {
         String cursor = after.isEmpty() ? "" : "&after=" + URLEncoder.encode(after, StandardCharsets.UTF_8);

@@ -141,6 +141,7 @@ public final class DemoMain {
                 scenario.drill();
             }
             Instructions.lines(setup).forEach(output::note);
+            Instructions.console(api, "bin/trimtab").forEach(output::note);
             stayUp(scenario, monitor);
             return new SmokeResult.Fail("interrupted");
         } catch (ScenarioFailedException failure) {

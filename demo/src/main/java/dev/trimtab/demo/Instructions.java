@@ -25,6 +25,15 @@ final class Instructions {
                 "  dig @127.0.0.1 -p " + setup.ports().dns() + " " + name);
     }
 
+    /** The link has a line of its own, so that a terminal recognises it. */
+    static List<String> console(ControllerApi api, String trimtab) throws InterruptedException {
+        return api.signInLink()
+                .map(link -> List.of(
+                        "Or open the console. This link works once; `" + trimtab + " console` gives another:",
+                        "  " + link))
+                .orElse(List.of("For a link to the console, run: " + trimtab + " console"));
+    }
+
     /** The line for a shell, or for PowerShell on Windows. */
     private static String variable(String name, String value) {
         return (Terminal.WINDOWS ? "  $env:" : "  export ") + name + "='" + value + "'";

@@ -312,6 +312,7 @@ public final class OwnSite implements SiteDemo {
             Instructions.commands(
                             installation.setup(), "trimtab", installation.host().value())
                     .forEach(output::note);
+            Instructions.console(api, "trimtab").forEach(output::note);
             TreeMap<String, String> health = new TreeMap<>();
             cdns.forEach(cdn -> health.put(cdn, view(cdn).state()));
             terminal.ifPresent(Terminal::keys);
