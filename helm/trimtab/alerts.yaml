@@ -27,6 +27,9 @@
 - key: storeAway
   expr: min(trimtab_store_up{OWN}) == 0
   summary: A controller cannot reach its store; it rejects drains, pins and approvals
+- key: emergencySignIn
+  expr: max(trimtab_emergency_sign_ins{OWN}) > 0
+  summary: A person signed in with an emergency account; `trimtab status` shows the account and the reason
 - key: configurationRejected
   expr: min(trimtab_config_last_reload_successful{OWN}) == 0
   summary: The newest configuration was rejected or waits for approval; the previous one stays active

@@ -7,6 +7,14 @@ existingConfigMap: trimtab-config
 keys: { existingSecret: trimtab-keys, apiTokens: tokens }
 gateway: { existingSecret: trimtab-gateway, revokedConfigMap: trimtab-revoked }
 issuer: { existingSecret: trimtab-issuer }
+signIn:
+  oidc:
+    issuer: "https://id.example.com:9443/realms/staff"
+    clientId: trimtab
+    existingSecret: trimtab-oidc
+    roles: [on-call=operator, staff=viewer]
+    caConfigMap: trimtab-oidc-ca
+  emergencyAccountsSecret: trimtab-emergency
 notifications:
   webhook: { url: "https://hooks.example.com:8443/trimtab", existingSecret: trimtab-webhook }
   pagerduty: { existingSecret: trimtab-pagerduty, url: "https://events.eu.pagerduty.com" }

@@ -50,11 +50,11 @@
 {{- $ports | uniq | toYaml -}}
 {{- end -}}
 
-{{- /* Ports of the notification receivers, as a YAML list, without 80 and 443. */ -}}
+{{- /* Ports of the notification receivers and the identity provider, as a YAML list, without 80 and 443. */ -}}
 {{- define "trimtab.receiverPorts" -}}
 {{- $ports := list -}}
 {{- $receivers := .Values.notifications -}}
-{{- range concat ($receivers.alertmanagers | default list) (list $receivers.webhook.url ($receivers.pagerduty | default dict).url ($receivers.mail | default dict).server | compact) -}}
+{{- range concat ($receivers.alertmanagers | default list) (list $receivers.webhook.url ($receivers.pagerduty | default dict).url ($receivers.mail | default dict).server ((.Values.signIn).oidc).issuer | compact) -}}
 {{- with regexFind ":[0-9]+$" (urlParse .).host }}{{ $ports = append $ports (trimPrefix ":" . | int) }}{{ end -}}
 {{- end -}}
 {{- without $ports 80 443 | uniq | toYaml -}}
@@ -106,6 +106,24 @@
 {{- with .Values.statusPage }}
 - name: TRIMTAB_STATUS_PAGE
   value: {{ join "," . | quote }}
+{{- end }}
+{{- $signIn := .Values.signIn | default dict }}
+{{- $oidc := $signIn.oidc | default dict }}
+- name: TRIMTAB_SESSION_HOURS
+  value: {{ $signIn.sessionHours | default 12 | quote }}
+{{- if $oidc.issuer }}
+{{- range $name, $value := dict "ISSUER" $oidc.issuer "CLIENT_ID" $oidc.clientId "ROLES" (join "," $oidc.roles) "SCOPES" (join "," $oidc.scopes)
+    "GROUPS_CLAIM" $oidc.groupsClaim "NAME_CLAIM" $oidc.nameClaim "CA_FILE" (and $oidc.caConfigMap "/etc/trimtab/oidc-ca/ca.crt")
+    "CLIENT_SECRET_FILE" (and $oidc.existingSecret "/etc/trimtab/oidc/client-secret") }}
+{{- with $value }}
+- name: TRIMTAB_OIDC_{{ $name }}
+  value: {{ . | quote }}
+{{- end }}
+{{- end }}
+{{- end }}
+{{- if $signIn.emergencyAccountsSecret }}
+- name: TRIMTAB_EMERGENCY_ACCOUNTS_FILE
+  value: /etc/trimtab/emergency/accounts
 {{- end }}
 - name: TRIMTAB_DNS
   value: "{{ $any }}:5300"
@@ -281,6 +299,15 @@
 {{- if .Values.notifications.caConfigMap }}
 - { name: receivers, mountPath: /etc/trimtab/receivers, readOnly: true }
 {{- end }}
+{{- if ((.Values.signIn).oidc).existingSecret }}
+- { name: oidc, mountPath: /etc/trimtab/oidc, readOnly: true }
+{{- end }}
+{{- if ((.Values.signIn).oidc).caConfigMap }}
+- { name: oidc-ca, mountPath: /etc/trimtab/oidc-ca, readOnly: true }
+{{- end }}
+{{- if (.Values.signIn).emergencyAccountsSecret }}
+- { name: emergency, mountPath: /etc/trimtab/emergency, readOnly: true }
+{{- end }}
 {{- range $number, $secret := .Values.controller.credentials }}
 - { name: credential-{{ $number }}, mountPath: {{ printf "/etc/trimtab/secrets/%s" $secret | quote }}, readOnly: true }
 {{- end }}
@@ -368,6 +395,19 @@
 - name: receivers
   configMap: { name: {{ .caConfigMap | quote }} }
 {{- end }}
+{{- end }}
+{{- with ((.Values.signIn).oidc).existingSecret }}
+- name: oidc
+  secret: { secretName: {{ . | quote }}, defaultMode: 0440 }
+{{- end }}
+{{- with ((.Values.signIn).oidc).caConfigMap }}
+- name: oidc-ca
+  configMap: { name: {{ . | quote }} }
+{{- end }}
+{{- with (.Values.signIn).emergencyAccountsSecret }}
+# Optional, so that a controller starts without it. Its status then names the problem.
+- name: emergency
+  secret: { secretName: {{ . | quote }}, defaultMode: 0440, optional: true }
 {{- end }}
 {{- range $number, $secret := .Values.controller.credentials }}
 - name: credential-{{ $number }}

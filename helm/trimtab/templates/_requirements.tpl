@@ -51,6 +51,10 @@
 {{- if and $postgresql.address (not (and $postgresql.user $postgresql.existingSecret)) -}}
 {{- fail "store.postgresql.address is set: also set store.postgresql.user and store.postgresql.existingSecret, a secret with the entry password" -}}
 {{- end -}}
+{{- $oidc := (.Values.signIn).oidc | default dict -}}
+{{- if and $oidc.issuer (not (and $oidc.clientId $oidc.roles)) -}}
+{{- fail "signIn.oidc.issuer is set: also set signIn.oidc.clientId and signIn.oidc.roles, such as [on-call=operator]" -}}
+{{- end -}}
 {{- if and (eq .Values.controller.leadership "local") (gt $replicas 1) -}}
 {{- fail "controller.leadership is local, so each of several controllers would become leader: set it to kubernetes" -}}
 {{- end -}}

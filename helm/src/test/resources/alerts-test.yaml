@@ -25,6 +25,8 @@ tests:
         values: "1x300"
       - series: 'trimtab_build_info{job="trimtab-api", namespace="steering", pod="trimtab-2", version="1"}'
         values: "1x300"
+      - series: 'trimtab_emergency_sign_ins{job="trimtab-api", namespace="steering", pod="trimtab-0"}'
+        values: "0x300"
       - series: 'trimtab_store_up{job="trimtab-api", namespace="steering", pod="trimtab-0"}'
         values: "1x300"
       - series: 'trimtab_clock_ahead_seconds{job="trimtab-api", namespace="steering", pod="trimtab-0"}'
@@ -81,6 +83,9 @@ tests:
         alertname: TrimtabStoreAway
         exp_alerts: []
       - eval_time: 290m
+        alertname: TrimtabEmergencySignIn
+        exp_alerts: []
+      - eval_time: 290m
         alertname: TrimtabConfigurationRejected
         exp_alerts: []
       - eval_time: 290m
@@ -120,6 +125,8 @@ tests:
       - series: 'trimtab_build_info{job="trimtab-api", namespace="steering", pod="trimtab-0", version="1"}'
         values: "1x300"
       - series: 'trimtab_build_info{job="trimtab-api", namespace="steering", pod="trimtab-1", version="1"}'
+        values: "1x300"
+      - series: 'trimtab_emergency_sign_ins{job="trimtab-api", namespace="steering", pod="trimtab-0"}'
         values: "1x300"
       - series: 'trimtab_store_up{job="trimtab-api", namespace="steering", pod="trimtab-0"}'
         values: "1x300"
@@ -207,6 +214,13 @@ tests:
             exp_annotations:
               summary: "A controller cannot reach its store; it rejects drains, pins and approvals"
               runbook_url: https://trimtab-api.steering.svc:8080/runbooks/store-away
+      - eval_time: 10m
+        alertname: TrimtabEmergencySignIn
+        exp_alerts:
+          - exp_labels: { severity: page }
+            exp_annotations:
+              summary: "A person signed in with an emergency account; `trimtab status` shows the account and the reason"
+              runbook_url: https://trimtab-api.steering.svc:8080/runbooks/emergency-sign-in
       - eval_time: 10m
         alertname: TrimtabConfigurationRejected
         exp_alerts:

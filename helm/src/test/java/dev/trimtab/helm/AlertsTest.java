@@ -40,7 +40,7 @@ class AlertsTest {
         Files.writeString(folder.resolve("rules.json"), spec());
 
         assertThat(promtool("check", "rules", "--lint=all", "--lint-fatal", "rules.json"))
-                .contains("SUCCESS: 15 rules found");
+                .contains("SUCCESS: 16 rules found");
     }
 
     /** The test cases are in the resource {@code alerts-test.yaml}. */
@@ -67,7 +67,7 @@ class AlertsTest {
         }
         pages.remove("index");
 
-        assertThat(rules(Chart.three())).hasSize(15).allSatisfy(rule -> {
+        assertThat(rules(Chart.three())).hasSize(16).allSatisfy(rule -> {
             String url = rule.at("/annotations/runbook_url").asText();
             String page = url.substring(url.lastIndexOf('/') + 1);
             assertThat(url).isEqualTo("https://trimtab-api.steering.svc:8080/runbooks/" + page);
@@ -89,7 +89,7 @@ class AlertsTest {
 
         assertThat(rules)
                 .extracting(rule -> rule.path("alert").asText())
-                .hasSize(14)
+                .hasSize(15)
                 .doesNotContain("TrimtabFrozen");
         assertThat(rules.getLast().path("expr").asText()).endsWith("> 90 * 86400");
         assertThat(rules.getLast().at("/labels/severity").asText()).isEqualTo("mail");

@@ -59,7 +59,7 @@ class NotificationsTest {
                         "[{\"port\":587}]",
                         "[{\"port\":5433}]",
                         "[{\"port\":6432}]")
-                .hasSize(7);
+                .hasSize(8);
     }
 
     @Test

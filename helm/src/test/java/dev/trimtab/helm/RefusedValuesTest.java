@@ -37,6 +37,8 @@ class RefusedValuesTest {
                     "three",
                     "store: {postgresql: {existingSecret: ''}}",
                     "store.postgresql.address is set: also set store.postgresql.user and store.postgresql.existingSecret"),
+            new Case(
+                    "three", "signIn: {oidc: {roles: []}}", "signIn.oidc.issuer is set: also set signIn.oidc.clientId"),
             new Case("three", "store: {postgresql: {user: ''}}", "store.postgresql.address is set: also set store"),
             new Case("three", "controller: {leadership: local}", "controller.leadership is local, so each of sever"),
             new Case("one", "controller: {leadership: postgresql}", "controller.leadership is postgresql: set store"),
