@@ -1,5 +1,6 @@
 package dev.trimtab.cli;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -14,6 +15,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.SortedMap;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -39,8 +41,9 @@ final class AuditCommand extends OfflineCommand {
                 .toList();
         List<String> flaws = AuditLink.flaws(chains);
         Output output = Output.of(format, command);
-        if (!output.printed(json(links, flaws))) {
-            output.table(rows(links));
+        JsonNode json = json(links, flaws);
+        if (!output.printed(json)) {
+            output.table(rows(json));
         }
         flaws.forEach(err::println);
         if (flaws.isEmpty()) {
@@ -58,16 +61,14 @@ final class AuditCommand extends OfflineCommand {
         }
     }
 
-    static List<List<String>> rows(List<AuditLink> links) {
+    /** @param audit in the form of {@link #json} */
+    static List<List<String>> rows(JsonNode audit) {
         List<List<String>> rows = new ArrayList<>();
         rows.add(List.of("AT", "CONTROLLER", "ACTOR", "ACTION", "SUBJECT", "WHAT"));
-        links.forEach(link -> rows.add(List.of(
-                link.entry().at().toString(),
-                link.controller(),
-                link.entry().actor(),
-                link.entry().action(),
-                link.entry().subject(),
-                link.entry().sentence())));
+        audit.path("entries")
+                .forEach(entry -> rows.add(Stream.of("at", "controller", "actor", "action", "subject", "sentence")
+                        .map(field -> Output.text(entry.path(field)))
+                        .toList()));
         return rows;
     }
 

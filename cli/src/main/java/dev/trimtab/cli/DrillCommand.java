@@ -51,12 +51,13 @@ final class DrillCommand extends CommandGroup {
 
         final ObjectNode body = JsonNodeFactory.instance.objectNode();
 
-        final ExitCode send(Operation operation, Client client, Output output) {
+        /** Returns the run after the command. */
+        final JsonNode send(Operation operation, Client client, Output output) {
             JsonNode run = client.call(operation.request(id), body);
             if (!output.printed(run)) {
                 output.line(DrillText.line(run));
             }
-            return operation == Operation.CHECK_IN_DRILL ? DrillText.exit(run) : ExitCode.OK;
+            return run;
         }
     }
 
@@ -75,7 +76,8 @@ final class DrillCommand extends CommandGroup {
         @Override
         ExitCode run(Client client, Output output) {
             body.put("plan", plan.strip());
-            return send(Operation.APPROVE_DRILL, client, output);
+            send(Operation.APPROVE_DRILL, client, output);
+            return ExitCode.OK;
         }
     }
 
@@ -93,7 +95,8 @@ final class DrillCommand extends CommandGroup {
         @Override
         ExitCode run(Client client, Output output) {
             body.put("ttl", ttl);
-            return send(Operation.PAUSE_DRILL, client, output);
+            send(Operation.PAUSE_DRILL, client, output);
+            return ExitCode.OK;
         }
     }
 
@@ -104,7 +107,8 @@ final class DrillCommand extends CommandGroup {
     static final class Resume extends OfRun {
         @Override
         ExitCode run(Client client, Output output) {
-            return send(Operation.RESUME_DRILL, client, output);
+            send(Operation.RESUME_DRILL, client, output);
+            return ExitCode.OK;
         }
     }
 
@@ -115,7 +119,7 @@ final class DrillCommand extends CommandGroup {
     static final class CheckIn extends OfRun {
         @Override
         ExitCode run(Client client, Output output) {
-            return send(Operation.CHECK_IN_DRILL, client, output);
+            return DrillText.exit(send(Operation.CHECK_IN_DRILL, client, output));
         }
     }
 
@@ -126,7 +130,8 @@ final class DrillCommand extends CommandGroup {
     static final class Abort extends OfRun {
         @Override
         ExitCode run(Client client, Output output) {
-            return send(Operation.ABORT_DRILL, client, output);
+            send(Operation.ABORT_DRILL, client, output);
+            return ExitCode.OK;
         }
     }
 }

@@ -2,8 +2,9 @@ package dev.trimtab.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.trimtab.operations.audit.AuditEntry;
 import dev.trimtab.operations.audit.AuditLink;
+import dev.trimtab.operations.audit.AuditSelection;
+import dev.trimtab.operations.drill.DrillAudit;
 import dev.trimtab.sim.render.DrillPage;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -12,6 +13,7 @@ import java.time.Instant;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -19,7 +21,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The report of a run. No token may read the audit log, so its entries come from the store, as with {@code audit}. */
+/** The report of a run. */
 @Command(
         name = "report",
         description = "Show the result of a drill or a real failover, or write it as an HTML page.",
@@ -36,7 +38,7 @@ final class DrillReportCommand extends ApiCommand {
     @Nullable
     Path json;
 
-    @Option(names = "--audit", description = "Add the audit entries of the run. Needs access to the store.")
+    @Option(names = "--audit", description = "Take the audit entries from the store, and check the whole audit log.")
     boolean audit;
 
     @Mixin
@@ -44,22 +46,12 @@ final class DrillReportCommand extends ApiCommand {
 
     @Override
     ExitCode run(Client client, Output output) {
-        JsonNode run = client.call(Operation.DRILL_RUN.request(id));
-        List<AuditLink> links = List.of();
-        List<String> flaws = List.of();
-        if (audit) {
-            SortedMap<String, List<AuditLink>> chains = AuditCommand.read(store);
-            links = chains.values().stream()
-                    .flatMap(Collection::stream)
-                    .filter(link -> belongs(link.entry(), run))
-                    .sorted(Comparator.comparing(link -> link.entry().at()))
-                    .toList();
-            flaws = AuditLink.flaws(chains);
-            ((ObjectNode) run).set("audit", AuditCommand.json(links, flaws));
-        }
+        JsonNode run = report(client);
+        Optional<DrillAudit> checked = audit ? Optional.of(fromStore(run)) : Optional.empty();
+        checked.ifPresent(own -> ((ObjectNode) run).set("audit", AuditCommand.json(own.links(), own.flaws())));
         if (html != null) {
             String page = client.text(Operation.DRILL_REPORT.request(id));
-            write(html, audit ? DrillPage.withAudit(page, links, flaws) : page);
+            write(html, checked.map(own -> DrillPage.withAudit(page, own)).orElse(page));
         }
         if (json != null) {
             write(json, run.toPrettyString() + "\n");
@@ -67,31 +59,51 @@ final class DrillReportCommand extends ApiCommand {
         if (!output.printed(run)) {
             DrillText.print(run, output);
             DrillReportText.print(run, output);
-            if (audit) {
-                output.table(AuditCommand.rows(links));
+            if (!run.at("/audit/entries").isEmpty()) {
+                output.table(AuditCommand.rows(run.path("audit")));
             }
         }
-        flaws.forEach(this::message);
+        if (!run.has("audit")) {
+            message("this controller's version sends no audit entries; --audit takes them from the store");
+        } else if (run.path("audit").has("incomplete")) {
+            message(Output.text(run.at("/audit/incomplete")));
+        }
+        JsonNode flaws = run.at("/audit/flaws");
+        flaws.forEach(flaw -> message(Output.text(flaw)));
         return flaws.isEmpty() ? DrillText.exit(run) : ExitCode.DIFFERENCES;
     }
 
-    /** Entries on the run and its interventions; during a real failover also those on its names and the configuration. */
-    private static boolean belongs(AuditEntry entry, JsonNode run) {
-        if (entry.subject().equals(run.path("id").asText())
-                || DrillReportText.texts(run.at("/drill/interventions")).contains(entry.subject())) {
-            return true;
+    private JsonNode report(Client client) {
+        try {
+            return client.call(Operation.DRILL_REPORT_JSON.request(id));
+        } catch (CliFailure failed) {
+            if (failed.exit() != ExitCode.NOT_FOUND) {
+                throw failed;
+            }
+            // Earlier versions have only the run.
+            return client.call(Operation.DRILL_RUN.request(id));
         }
-        boolean during = !entry.at()
-                        .isBefore(Instant.parse(run.path("requestedAt").asText()))
-                && !(run.has("verdict")
-                        && entry.at().isAfter(Instant.parse(run.path("since").asText())));
-        List<String> names = DrillReportText.texts(run.at("/drill/names"));
-        boolean named = names.contains(entry.subject())
-                || (entry.action().startsWith("name.")
-                        && run.at("/drill/namesInAll").asInt() > names.size());
-        return during
-                && run.at("/drill/kind").asText().equals("real-failover")
-                && (named || entry.action().startsWith("config."));
+    }
+
+    private DrillAudit fromStore(JsonNode run) {
+        SortedMap<String, List<AuditLink>> chains = AuditCommand.read(store);
+        AuditSelection selection = run.at("/drill/kind").asText().equals("real-failover")
+                ? DrillAudit.ofFailover(
+                        id,
+                        DrillReportText.texts(run.at("/drill/interventions")),
+                        DrillReportText.texts(run.at("/drill/names")),
+                        run.at("/drill/namesInAll").asInt(),
+                        Instant.parse(run.path("requestedAt").asText()),
+                        Optional.of(Instant.parse(run.path("since").asText())).filter(end -> run.has("verdict")))
+                : DrillAudit.ofDrill(id);
+        return new DrillAudit(
+                chains.values().stream()
+                        .flatMap(Collection::stream)
+                        .filter(link -> selection.contains(link.entry()))
+                        .sorted(Comparator.comparing(link -> link.entry().at()))
+                        .toList(),
+                AuditLink.flaws(chains),
+                Optional.empty());
     }
 
     private static void write(Path file, String text) {

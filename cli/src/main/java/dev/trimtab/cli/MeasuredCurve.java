@@ -15,6 +15,7 @@ import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -25,8 +26,6 @@ import java.util.stream.Stream;
  * @param points not empty, the oldest first
  */
 record MeasuredCurve(String run, Instant requestedAt, List<Convergence.Point> points) {
-    static final String OPTION = "Use the newest curve of resolvers in this JSON of a drill run, or of a list of runs.";
-
     private static final ObjectMapper JSON = new ObjectMapper();
 
     /** The newest curve in the output of {@code drill report -o json} or {@code drill list -o json}. */
@@ -39,26 +38,38 @@ record MeasuredCurve(String run, Instant requestedAt, List<Convergence.Point> po
         } catch (IOException unreadable) {
             throw new CliFailure(ExitCode.USAGE, "cannot read " + unreadable.getMessage());
         }
-        List<MeasuredCurve> curves = new ArrayList<>();
-        Iterable<JsonNode> runs = root.isArray() ? root : root.has("items") ? root.path("items") : List.of(root);
-        for (JsonNode run : runs) {
-            List<Convergence.Point> points = points(file, run);
-            // While the CDN keeps a share, its old answers look like new ones.
-            // In a run that was cut short, resolvers had no time to follow.
-            boolean cut = !run.at("/ending/by").asText("completed").equals("completed");
-            if (!points.isEmpty() && !cut && !run.path("drill").has("shareBp")) {
-                curves.add(new MeasuredCurve(run.path("id").asText(), requestedAt(file, run), points));
-            }
-        }
-        return curves.stream()
-                .max(Comparator.comparing(MeasuredCurve::requestedAt))
+        return newest(file.toString(), root)
                 .orElseThrow(() -> new CliFailure(
                         ExitCode.USAGE,
                         file + " has no drill run with a curve of resolvers; live-drain and full-failover measure one"
                                 + " when the agents have TRIMTAB_RESOLVERS"));
     }
 
-    private static List<Convergence.Point> points(Path file, JsonNode run) {
+    /**
+     * @param source where the JSON is from, for messages
+     * @param root a run, or a list of runs
+     */
+    static Optional<MeasuredCurve> newest(String source, JsonNode root) {
+        List<MeasuredCurve> curves = new ArrayList<>();
+        Iterable<JsonNode> runs = root.isArray() ? root : root.has("items") ? root.path("items") : List.of(root);
+        for (JsonNode run : runs) {
+            List<Convergence.Point> points = points(source, run);
+            // While the CDN keeps a share, its old answers look like new ones.
+            if (!points.isEmpty() && !run.path("drill").has("shareBp") && complete(run, points)) {
+                curves.add(new MeasuredCurve(Output.text(run.path("id")), requestedAt(source, run), points));
+            }
+        }
+        return curves.stream().max(Comparator.comparing(MeasuredCurve::requestedAt));
+    }
+
+    /** In a run that was cut short or still holds its users, the last resolvers have had no time to follow. */
+    private static boolean complete(JsonNode run, List<Convergence.Point> points) {
+        return run.has("ending")
+                ? run.at("/ending/by").asText().equals("completed")
+                : !run.has("stage") || points.getLast().all();
+    }
+
+    private static List<Convergence.Point> points(String source, JsonNode run) {
         List<Convergence.Point> points = new ArrayList<>();
         for (JsonNode point : run.path("curve")) {
             Duration after = Duration.ofMillis(point.path("afterMs").asLong(-1));
@@ -67,7 +78,7 @@ record MeasuredCurve(String run, Instant requestedAt, List<Convergence.Point> po
             if (after.isNegative() || after.compareTo(Drill.Live.MAX) > 0 || following < 0 || following > asked) {
                 throw new CliFailure(
                         ExitCode.USAGE,
-                        file
+                        source
                                 + ": each point of a curve needs afterMs from 0 to one day, and following from 0 to asked");
             }
             if (asked > 0) {
@@ -78,11 +89,11 @@ record MeasuredCurve(String run, Instant requestedAt, List<Convergence.Point> po
         return points;
     }
 
-    private static Instant requestedAt(Path file, JsonNode run) {
+    private static Instant requestedAt(String source, JsonNode run) {
         try {
             return Instant.parse(run.path("requestedAt").asText());
         } catch (DateTimeParseException invalid) {
-            throw new CliFailure(ExitCode.USAGE, file + ": requestedAt of a drill run is missing, or is not a time");
+            throw new CliFailure(ExitCode.USAGE, source + ": requestedAt of a drill run is missing, or is not a time");
         }
     }
 

@@ -6,7 +6,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** A command that reads files and calls no controller. */
+/** A command that reads files and needs no controller. */
 abstract class OfflineCommand implements Callable<Integer> {
     @Option(
             names = {"-h", "--help"},
@@ -21,6 +21,12 @@ abstract class OfflineCommand implements Callable<Integer> {
     public Integer call() {
         return run(command.commandLine().getOut(), command.commandLine().getErr())
                 .code();
+    }
+
+    /** Whether the user has named a controller. These commands do not try the default address. */
+    final boolean serverNamed() {
+        return !System.getenv().getOrDefault("TRIMTAB_SERVER", "").isBlank()
+                || command.commandLine().getParseResult().hasMatchedOption("--server");
     }
 
     /**

@@ -57,6 +57,7 @@ enum Operation {
     START_DRILL("POST", "/v1/drill-runs"),
     DRILL_RUN("GET", "/v1/drill-runs/{id}"),
     DRILL_REPORT("GET", "/v1/drill-runs/{id}/report"),
+    DRILL_REPORT_JSON("GET", "/v1/drill-runs/{id}/report.json"),
     ABORT_DRILL("POST", "/v1/drill-runs/{id}/abort"),
     PAUSE_DRILL("POST", "/v1/drill-runs/{id}/pause"),
     RESUME_DRILL("POST", "/v1/drill-runs/{id}/resume"),

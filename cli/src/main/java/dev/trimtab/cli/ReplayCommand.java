@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -84,8 +85,8 @@ final class ReplayCommand extends OfflineCommand {
                     "Explain the DNS answers at a time: 11:48 (UTC), an offset such as 48m, or an ISO 8601 timestamp.")
     Optional<String> explain = Optional.empty();
 
-    @Option(names = "--drill", paramLabel = "FILE", description = MeasuredCurve.OPTION)
-    Optional<Path> drill = Optional.empty();
+    @Mixin
+    CurveOptions curves = new CurveOptions();
 
     @Option(names = "--policy", description = "${COMPLETION-CANDIDATES}; default ${DEFAULT-VALUE}.")
     PolicyName policy = PolicyName.engine;
@@ -123,7 +124,7 @@ final class ReplayCommand extends OfflineCommand {
         Optional<PolicyFromConfiguration> configured = config.map(file -> PolicyFromConfiguration.read(file, err));
         RoleMapping mapping = configured.map(it -> it.mapping(roles, read, err)).orElse(RoleMapping.NONE);
         EngineSettings settings = configured.map(it -> it.settings(mapping)).orElse(EngineSettings.DEFAULT);
-        Optional<MeasuredCurve> curve = drill.map(MeasuredCurve::read);
+        Optional<MeasuredCurve> curve = curves.curve(this, err);
         List<Script> scripts = read.stream()
                 .map(mapping::script)
                 .map(script -> curve.map(measured -> measured.in(script)).orElse(script))

@@ -142,12 +142,6 @@ final class ValidateCommand extends OfflineCommand {
                 .toList();
     }
 
-    /** This command works without a controller, so it does not try the default address. */
-    private boolean serverNamed() {
-        return System.getenv().containsKey("TRIMTAB_SERVER")
-                || command.commandLine().getParseResult().hasMatchedOption("--server");
-    }
-
     private static void printInternational(Spec configured, PrintWriter out) {
         NameArgument.bothForms(configured.names().values().stream()
                         .flatMap(name -> Stream.concat(

@@ -41,8 +41,8 @@ final class WhatIfCommand extends OfflineCommand {
             description = "Only this name (repeatable).")
     List<String> names = new ArrayList<>();
 
-    @Option(names = "--drill", paramLabel = "FILE", description = MeasuredCurve.OPTION)
-    Optional<Path> drill = Optional.empty();
+    @Mixin
+    CurveOptions curves = new CurveOptions();
 
     @Mixin
     OutputOptions options = new OutputOptions();
@@ -51,7 +51,7 @@ final class WhatIfCommand extends OfflineCommand {
     ExitCode run(PrintWriter out, PrintWriter err) {
         ConfigResult.Good read = PolicyFromConfiguration.reading(file, err);
         read.warnings().forEach(err::println);
-        Optional<String> resolvers = drill.map(MeasuredCurve::read).map(MeasuredCurve::sentence);
+        Optional<String> resolvers = curves.curve(this, err).map(MeasuredCurve::sentence);
         List<WhatIf.Row> rows = rows(read.spec()).stream()
                 .map(row -> resolvers.map(row::whenMoved).orElse(row))
                 .toList();

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -56,7 +57,7 @@ class DrillReportCommandIT {
     }
 
     @Test
-    void audit_entries_of_the_run_come_from_the_store_and_only_on_request() throws Exception {
+    void audit_entries_come_from_the_api_and_on_request_from_the_store() throws Exception {
         Path state = Files.createDirectory(directory.resolve("state"));
         Instant now = api.now.get();
         try (Store store = Store.open(
@@ -70,15 +71,54 @@ class DrillReportCommandIT {
         Path page = directory.resolve("report.html");
         Path json = directory.resolve("report.json");
 
-        drill("report failover-1 --html " + page);
+        api.audit.append(new AuditEntry("4", now, "ops", "drain.extend", "drain-1", "through the API"));
+
+        assertThat(drill("report failover-1 --html " + page)).contains("through the API");
         assertThat(json).doesNotExist();
-        assertThat(Files.readString(page)).contains("Not included");
+        assertThat(Files.readString(page)).contains("through the API");
 
         drill("report failover-1 --html " + page + " --json " + json + " --audit --state " + state);
         assertThat(Files.readString(page))
                 .contains("&lt;ours&gt;", "plan approved", "intact")
-                .doesNotContain("unrelated", "Not included");
+                .doesNotContain("unrelated", "through the API");
         assertThat(new ObjectMapper().readTree(json.toFile()).at("/audit/entries"))
                 .hasSize(2);
+    }
+
+    @Test
+    void the_report_says_when_the_store_cannot_be_read() {
+        api.auditLog.becomeUnreadable();
+
+        CommandResult result = CommandResult.of(
+                "drill", "report", "failover-1", "--server", api.url, "--token-file", api.tokenFile.toString());
+
+        assertThat(result.exit()).isZero();
+        assertThat(result.out()).contains("exposed: up to 100 %");
+        assertThat(result.err()).contains("the store cannot be read: the disk is gone");
+    }
+
+    @Test
+    void a_replay_takes_the_newest_curve_from_a_controller_that_is_named() {
+        for (int i = 1; i <= 30; i++) {
+            api.drills.put(DrillStoreContract.access("drill-" + i, api.now.get().plusSeconds(i)));
+        }
+        List<String> replay = List.of(
+                "replay",
+                "gclb-2021-11-16",
+                "--policy",
+                "naive",
+                "--server",
+                api.url,
+                "--token-file",
+                api.tokenFile.toString());
+        String said = "resolvers follow as measured in drill run failover-1";
+
+        CommandResult measured = CommandResult.of(replay.toArray(String[]::new));
+        CommandResult offline = CommandResult.of(
+                Stream.concat(replay.stream(), Stream.of("--offline")).toArray(String[]::new));
+
+        assertThat(measured.out()).contains(said);
+        assertThat(measured.err()).contains("failover-1", "--offline");
+        assertThat(offline.out() + offline.err()).doesNotContain("measured");
     }
 }

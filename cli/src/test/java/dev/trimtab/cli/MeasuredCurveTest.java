@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -75,11 +78,38 @@ class MeasuredCurveTest {
     }
 
     @Test
+    void without_an_answer_of_the_controller_a_replay_says_so_and_keeps_its_estimate() throws IOException {
+        Path token = Files.writeString(folder.resolve("token"), "0123456789abcdef");
+        CommandResult alone = CommandResult.of("replay", "gclb-2021-11-16", "--policy", "naive");
+        // A socket that is bound and does not listen refuses connections, and keeps its port from others.
+        try (Socket refusing = new Socket()) {
+            refusing.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+
+            CommandResult result = CommandResult.of(
+                    "replay",
+                    "gclb-2021-11-16",
+                    "--policy",
+                    "naive",
+                    "--server",
+                    "http://127.0.0.1:" + refusing.getLocalPort(),
+                    "--token-file",
+                    token.toString());
+
+            assertThat(result.err()).contains("without a measured curve", "no controller answered");
+            assertThat(result.out()).isEqualTo(alone.out());
+            assertThat(result.exit()).isEqualTo(alone.exit());
+        }
+        assertThat(alone.err()).isEmpty();
+    }
+
+    @Test
     void a_file_without_a_usable_curve_is_refused() throws IOException {
         for (String json : List.of(
                 "",
                 "id: yaml",
                 WITHOUT,
+                QUICK.replace("\"following\": 4", "\"following\": 1")
+                        .replace("\"curve", "\"stage\": \"holding\", \"curve"),
                 QUICK.replace("\"following\": 4", "\"following\": 5"),
                 QUICK.replace("2026-10-01T10:00:00Z", "today"))) {
             CommandResult result = replay(json, "text");

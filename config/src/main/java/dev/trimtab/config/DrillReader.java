@@ -24,13 +24,8 @@ import java.util.TreeSet;
  * because such files have always loaded.
  */
 final class DrillReader {
-    /** The limit of every drill that moves users. */
-    private static final Duration LIVE_MAX = Duration.ofDays(1);
-
     /** Later, the conditions of a request no longer hold. */
     private static final Duration APPROVAL_MAX = Duration.ofDays(7);
-
-    private static final Duration APPROVAL_USUAL = Duration.ofHours(1);
 
     /** The key of each kind that says what the drill does. */
     private static final Map<String, String> ACTIONS = Map.of(
@@ -164,13 +159,21 @@ final class DrillReader {
 
     private DrillTemplate.Action action(Cursor section) {
         return switch (kind) {
-            case "tabletop" ->
-                new DrillTemplate.ReplayIncident(section.text("incident").orElse(""));
+            case "tabletop" -> new DrillTemplate.ReplayIncident(incident(section));
             case "access" -> new DrillTemplate.AwaitCheckIn(section.text("person"), section.duration("within"));
             case "shadow" -> new DrillTemplate.InjectFault(fault(section), section.duration("lasts"));
             case "canary-record" -> new DrillTemplate.MoveTestRecord();
             default -> moveUsers(section);
         };
+    }
+
+    /** An unknown incident is only a warning, because the library of another version may have it. */
+    private String incident(Cursor replay) {
+        Cursor named = replay.section("incident");
+        Optional<String> id = replay.text("incident");
+        id.flatMap(IncidentIndex::objection)
+                .ifPresent(why -> problems.warning(named.path(), named.line(), why + ". This drill does not run"));
+        return id.orElse("");
     }
 
     private FailureClass fault(Cursor inject) {
@@ -184,26 +187,17 @@ final class DrillReader {
     }
 
     private DrillTemplate.MoveUsers moveUsers(Cursor section) {
-        boolean standby = kind.equals("standby-warm");
-        Duration ramp = section.get("ramp")
-                .map(this::ramp)
-                .orElse(Duration.ofMinutes(kind.equals("full-failover") || kind.equals("origin-only") ? 5 : 0));
-        Duration hold = duration(section, "hold").orElse(Duration.ofMinutes(standby ? 15 : 10));
-        Duration max = duration(section, "max").orElse(ramp.plus(hold).plusMinutes(10));
-        if (max.compareTo(ramp.plus(hold)) <= 0 || max.compareTo(LIVE_MAX) > 0) {
+        DrillTemplate.Times times = DrillTemplate.Times.of(
+                kind, section.get("ramp").map(this::ramp), duration(section, "hold"), duration(section, "max"));
+        if (!times.valid()) {
             problem(
                     section.section("max"),
-                    "is " + AmountParser.shown(max)
-                            + "; it must be longer than ramp and hold together, and at most 1d");
+                    "is " + AmountParser.shown(times.max()) + "; it " + DrillTemplate.Times.RULE);
         }
         Cursor guardrails = at.section("guardrails");
         return new DrillTemplate.MoveUsers(
-                standby
-                        ? Optional.of(section.percent("share"))
-                        : section.text("share").flatMap(AmountParser::basisPoints),
-                ramp,
-                hold,
-                max.compareTo(LIVE_MAX) > 0 ? LIVE_MAX : max,
+                section.text("share").flatMap(AmountParser::basisPoints),
+                times,
                 guardrails.text("errorRatio").flatMap(AmountParser::basisPoints),
                 duration(guardrails, "latency"),
                 guardrails.get("originRps").flatMap(Cursor::number));
@@ -247,13 +241,14 @@ final class DrillReader {
                 .filter(given -> !section.isTrue("excludeRequester"))
                 .ifPresent(given -> problems.warning(
                         given.path(), given.line(), "has no effect: the requester's own approval never counts"));
-        Duration within = duration(section, "expireAfter").orElse(APPROVAL_USUAL);
+        Duration within = duration(section, "expireAfter").orElse(DrillTemplate.Approvals.USUALLY_WITHIN);
         boolean usable = within.toSeconds() > 0 && within.compareTo(APPROVAL_MAX) <= 0;
         if (!usable) {
             problem(section.section("expireAfter"), "is " + AmountParser.shown(within) + "; expected 1s to 7d");
         }
         return new DrillTemplate.Approvals(
-                section.get("required").flatMap(Cursor::whole).orElse(0), usable ? within : APPROVAL_USUAL);
+                section.get("required").flatMap(Cursor::whole).orElse(0),
+                usable ? within : DrillTemplate.Approvals.USUALLY_WITHIN);
     }
 
     private static Optional<Duration> duration(Cursor section, String key) {

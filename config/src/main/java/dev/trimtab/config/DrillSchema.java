@@ -12,6 +12,7 @@ import dev.trimtab.config.SchemaNode.ListOf;
 import dev.trimtab.config.SchemaNode.Range;
 import dev.trimtab.config.SchemaNode.Section;
 import dev.trimtab.config.SchemaNode.Whole;
+import dev.trimtab.core.spec.DrillTemplate;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -54,7 +55,11 @@ final class DrillSchema {
     private static final Section APPROVALS = Section.of(
             required("required", new Whole(0, 10), "how many people must approve, also a drill that starts by hand"),
             optional("excludeRequester", new Flag(), "true", "the requester's own approval never counts"),
-            optional("expireAfter", TextFormats.DURATION, "1h", "how long a run waits for approvals; 1s to 7d"));
+            optional(
+                    "expireAfter",
+                    TextFormats.DURATION,
+                    AmountParser.shown(DrillTemplate.Approvals.USUALLY_WITHIN),
+                    "how long a run waits for approvals; 1s to 7d"));
 
     private static final Section GUARDRAILS = Section.of(
             optional("errorRatio", TextFormats.SHARE, "`maxErrorRatio` of its signals", "of a target that has users"),
@@ -114,10 +119,18 @@ final class DrillSchema {
                 required("incident", TextFormats.LABEL, "an incident of [the library](incident-library.md)"));
         Section checkIn = TARGET.with(
                 optional("person", TextFormats.ANY, "anybody", "the name of the token of the person on call"),
-                optional("within", TextFormats.duration("1s", "1d"), "15m", "the time limit"));
+                optional(
+                        "within",
+                        TextFormats.duration("1s", "1d"),
+                        AmountParser.shown(DrillTemplate.AwaitCheckIn.USUALLY_WITHIN),
+                        "the time limit"));
         Section inject = TARGET.with(
                 required("fault", TextFormats.LABEL, "failure class to simulate, such as `timeout`"),
-                optional("lasts", TextFormats.duration("1s", "6h"), "10m", "in simulated time"));
+                optional(
+                        "lasts",
+                        TextFormats.duration("1s", "6h"),
+                        AmountParser.shown(DrillTemplate.InjectFault.USUALLY_LASTS),
+                        "in simulated time"));
         Section warm = DRAIN.with(optional("share", new Range(Amount.PERCENT, "1%", "5%"), "1%", "of the users"));
         Section bypass = DRAIN.with(optional("share", TextFormats.PART, "the most that it can take", "of the users"));
 

@@ -51,6 +51,24 @@ class DrillReaderTest {
     }
 
     @Test
+    void an_unknown_incident_is_reported_with_the_nearest_one() {
+        String tabletop = """
+                drills:
+                  - name: yearly
+                    kind: tabletop
+                    of: www.steer.example.com
+                    replay: { cdn: alpha, incident: cloudflare-2025-11-18 }
+                    schedule: { enabled: true, cron: "0 10 1 1 *" }
+                """;
+
+        assertThat(good(tabletop).warnings()).isEmpty();
+        assertThat(good(Example.changed(tabletop, "11-18", "11-19")).warnings())
+                .singleElement()
+                .asString()
+                .contains("replay.incident", "did you mean 'cloudflare-2025-11-18'?", "does not run");
+    }
+
+    @Test
     void an_upgrade_starts_no_drill() {
         ConfigResult.Good read = good(EARLIER);
 

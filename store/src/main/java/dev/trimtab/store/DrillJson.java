@@ -5,6 +5,7 @@ import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.trimtab.core.name.SteeredName;
 import dev.trimtab.core.spec.FailureClass;
 import dev.trimtab.core.verify.Convergence;
 import dev.trimtab.operations.drill.Drill;
@@ -27,6 +28,8 @@ final class DrillJson {
             .names(DrillFinding.class, "id text task closed")
             .names(DrillFinding.Task.class, "owner due actor at")
             .names(DrillFinding.Closed.class, "actor at note")
+            // The runs in memory can repeat thousands of names.
+            .text(SteeredName.class, text -> SteeredName.of(text.intern()))
             .text(LocalDate.class, LocalDate::parse)
             .names(DrillRun.Entry.class, "at sentence")
             .names(DrillRun.Pause.class, "since until")

@@ -3,6 +3,7 @@ package dev.trimtab.store;
 import dev.trimtab.core.port.StoreException;
 import dev.trimtab.operations.audit.AuditEntry;
 import dev.trimtab.operations.audit.AuditLink;
+import dev.trimtab.operations.audit.AuditSelection;
 import dev.trimtab.operations.port.AuditTrail;
 import dev.trimtab.operations.port.InterventionStore.Durability;
 import java.sql.ResultSet;
@@ -109,6 +110,26 @@ final class SqlAudit implements AuditTrail {
                 link.entry().sentence(),
                 StateFile.json().valueToTree(link.heads()).toString(),
                 link.hash());
+    }
+
+    @Override
+    public List<AuditLink> select(AuditSelection selection, int most) {
+        Optional<AuditSelection.Period> period = selection.period();
+        // The database leaves out what is certainly unrelated, so that a report does not load the whole log.
+        return availability.runAuxiliary(handle -> handle.createQuery("SELECT " + COLUMNS
+                        + " FROM audit WHERE subject IN (<subjects>) OR at_ms BETWEEN :from AND :until"
+                        + " ORDER BY at_ms, controller, sequence")
+                .bindList("subjects", List.copyOf(selection.subjects()))
+                .bind("from", period.map(time -> time.from().toEpochMilli()).orElse(Long.MAX_VALUE))
+                .bind(
+                        "until",
+                        period.flatMap(AuditSelection.Period::until)
+                                .map(Instant::toEpochMilli)
+                                .orElse(Long.MAX_VALUE))
+                .map((row, context) -> link(row))
+                .withStream(links -> links.filter(link -> selection.contains(link.entry()))
+                        .limit(most)
+                        .toList()));
     }
 
     @Override

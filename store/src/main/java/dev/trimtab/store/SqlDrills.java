@@ -2,17 +2,20 @@ package dev.trimtab.store;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.core.port.StoreException;
-import dev.trimtab.operations.drill.Drill;
 import dev.trimtab.operations.drill.DrillRun;
 import dev.trimtab.operations.port.DrillStore;
 import dev.trimtab.operations.schedule.DrillCoverage;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.statement.Query;
@@ -27,11 +30,11 @@ final class SqlDrills implements DrillStore {
      */
     static final int ENDED_SHOWN = 200;
 
-    private static final String NEWEST_ENDED = "(SELECT id FROM (" + newestEnded("NOT LIKE")
-            + ") AS drills UNION ALL SELECT id FROM (" + newestEnded("LIKE") + ") AS failovers)";
-
     /** Limits the memory for older runs, which a start reads once. */
     private static final int READ_AT_ONCE = 200;
+
+    private static final Comparator<DrillRun> BY_START =
+            Comparator.comparing(DrillRun::requestedAt).thenComparing(DrillRun::id);
 
     private static final Logger LOG = LoggerFactory.getLogger(SqlDrills.class);
 
@@ -43,10 +46,10 @@ final class SqlDrills implements DrillStore {
     /**
      * The copy in memory. It is immutable and replaced as a whole.
      *
-     * @param stored the JSON of each row, with what only a later version knows
-     * @param older the revisions of the older runs that were read, so that no run is read twice
+     * @param stored the JSON of the runs that have content which only a later version knows
+     * @param scanned the revisions of the rows at the last look at all of them, so that no older run is read twice
      */
-    private record Known(List<DrillRun> all, Map<String, JsonNode> stored, Map<String, Long> older, long revision) {}
+    private record Known(List<DrillRun> all, Map<String, JsonNode> stored, Map<String, Long> scanned, long revision) {}
 
     SqlDrills(Availability availability, String where, UnknownContent unknown) {
         this.unknown = unknown;
@@ -67,13 +70,20 @@ final class SqlDrills implements DrillStore {
             if (stored[0]) {
                 touch(handle);
             }
-            return read(handle, known);
+            return read(handle, known, List.of(run.id()));
         }));
         return stored[0];
     }
 
     static void touch(Handle handle) {
         handle.execute("UPDATE revision SET drills = drills + 1 WHERE id = 1");
+    }
+
+    /** Deletes the ended runs that began before this time. */
+    static void prune(Handle handle, Instant before) {
+        if (handle.execute("DELETE FROM drill_run WHERE ended = 1 AND since_ms < ?", before.toEpochMilli()) > 0) {
+            touch(handle);
+        }
     }
 
     static boolean insert(Handle handle, DrillRun run) {
@@ -147,7 +157,7 @@ final class SqlDrills implements DrillStore {
 
     /** Reads what has changed. Only the store's own thread calls this. */
     Runnable refresh(Handle handle) {
-        Known next = read(handle, known);
+        Known next = read(handle, known, List.of());
         return () -> take(next);
     }
 
@@ -155,70 +165,98 @@ final class SqlDrills implements DrillStore {
         known = next.revision > known.revision ? next : known;
     }
 
-    private Known read(Handle handle, Known before) {
+    /**
+     * Reads the rows that have changed. Each write adds one to its run's revision and to that of the table. So if the runs that
+     * are likely to change account for the table's revision, no other row needs a look.
+     *
+     * @param written the ids of runs that this transaction has tried to store
+     */
+    private Known read(Handle handle, Known before, List<String> written) {
         long revision = handle.createQuery("SELECT drills FROM revision WHERE id = 1")
                 .mapTo(Long.class)
                 .one();
         if (revision == before.revision) {
             return before;
         }
-        Map<String, JsonNode> stored = new HashMap<>();
-        Map<String, Long> older = new HashMap<>();
-        // The newest first: a run that another controller pushes out meanwhile is then found twice, and not lost.
-        List<DrillRun> newest = runs(
-                handle.createQuery("SELECT id, body, seal FROM drill_run WHERE ended = 0 OR id IN " + NEWEST_ENDED
-                        + " ORDER BY since_ms, id"),
-                stored);
-        List<DrillRun> all = new ArrayList<>(needed(handle, before, stored, older));
-        newest.stream().filter(run -> !older.containsKey(run.id())).forEach(all::add);
-        all.sort(Comparator.comparing(DrillRun::requestedAt).thenComparing(DrillRun::id));
-        return new Known(List.copyOf(all), Map.copyOf(stored), Map.copyOf(older), revision);
-    }
-
-    /** The older runs that coverage needs. Adds their JSON to {@code stored}, and all that are known to {@code older}. */
-    private List<DrillRun> needed(Handle handle, Known before, Map<String, JsonNode> stored, Map<String, Long> older) {
-        List<String> unread = new ArrayList<>();
-        handle.createQuery("SELECT id, revision FROM drill_run WHERE ended = 1 AND id NOT IN " + NEWEST_ENDED)
-                .map((row, context) -> Map.entry(row.getString(1), row.getLong(2)))
-                .forEach(row -> {
-                    if (row.getValue().equals(before.older.get(row.getKey()))) {
-                        older.put(row.getKey(), row.getValue());
-                    } else {
-                        unread.add(row.getKey());
-                    }
-                });
-        List<DrillRun> kept = new ArrayList<>(before.all);
-        kept.removeIf(run -> !older.containsKey(run.id()));
-        Map<String, JsonNode> json = new HashMap<>(before.stored);
-        for (int from = 0; from < unread.size(); from += READ_AT_ONCE) {
-            List<DrillRun> read = runs(
-                    handle.createQuery("SELECT id, body, seal FROM drill_run WHERE id IN (<ids>)")
-                            .bindList("ids", unread.subList(from, Math.min(from + READ_AT_ONCE, unread.size()))),
-                    json);
-            read.forEach(run -> older.put(run.id(), run.revision()));
-            kept.addAll(read);
-            Set<String> needed = DrillCoverage.needed(kept);
-            kept.removeIf(run -> !needed.contains(run.id()));
-            json.keySet().retainAll(needed);
+        Map<String, DrillRun> runs = new HashMap<>();
+        before.all.forEach(run -> runs.put(run.id(), run));
+        ToLongFunction<String> had =
+                id -> Optional.ofNullable(runs.get(id)).map(DrillRun::revision).orElse(0L);
+        List<String> likely = new ArrayList<>(written);
+        before.all.stream().filter(run -> !run.ended()).forEach(run -> likely.add(run.id()));
+        Map<String, Long> rows = likely.isEmpty()
+                ? new HashMap<>()
+                : revisions(handle.createQuery("SELECT id, revision FROM drill_run WHERE id IN (<ids>)")
+                        .bindList("ids", likely));
+        long writes = rows.entrySet().stream()
+                .mapToLong(row -> row.getValue() - had.applyAsLong(row.getKey()))
+                .sum();
+        boolean scans = before.revision < 0 || writes != revision - before.revision;
+        if (scans) {
+            rows = revisions(handle.createQuery("SELECT id, revision FROM drill_run"));
+            runs.keySet().retainAll(rows.keySet());
         }
-        json.keySet().retainAll(kept.stream().map(DrillRun::id).collect(Collectors.toSet()));
-        stored.putAll(json);
-        return kept;
+        List<String> unread = rows.entrySet().stream()
+                .filter(row -> runs.containsKey(row.getKey())
+                        ? row.getValue() != had.applyAsLong(row.getKey())
+                        : !row.getValue().equals(before.scanned.get(row.getKey())))
+                .map(Map.Entry::getKey)
+                .toList();
+        Map<String, JsonNode> stored = new HashMap<>(before.stored);
+        for (int from = 0; from < unread.size(); from += READ_AT_ONCE) {
+            List<String> ids = unread.subList(from, Math.min(from + READ_AT_ONCE, unread.size()));
+            // A row that cannot be read is tried again later, because a restore may repair it.
+            ids.forEach(rows::remove);
+            ids.forEach(runs::remove);
+            ids.forEach(stored::remove);
+            List<DrillRun> read = runs(handle, ids, stored);
+            for (DrillRun run : read) {
+                runs.put(run.id(), run);
+                rows.put(run.id(), run.revision());
+            }
+            if (read.stream().anyMatch(DrillRun::ended)) {
+                dropOlder(runs.values());
+            }
+        }
+        stored.keySet().retainAll(runs.keySet());
+        return new Known(
+                runs.values().stream().sorted(BY_START).toList(),
+                Map.copyOf(stored),
+                scans ? Map.copyOf(rows) : before.scanned,
+                revision);
     }
 
-    private List<DrillRun> runs(Query rows, Map<String, JsonNode> stored) {
-        return rows
+    private static Map<String, Long> revisions(Query rows) {
+        Map<String, Long> revisions = new HashMap<>();
+        rows.map((row, context) -> Map.entry(row.getString(1), row.getLong(2)))
+                .forEach(row -> revisions.put(row.getKey(), row.getValue()));
+        return revisions;
+    }
+
+    /** Real failovers have a limit of their own, so that they push no drill out of the list. */
+    private static void dropOlder(Collection<DrillRun> runs) {
+        List<DrillRun> older = runs.stream()
+                .filter(DrillRun::ended)
+                .sorted(BY_START.reversed())
+                .collect(Collectors.partitioningBy(DrillRun::real))
+                .values()
+                .stream()
+                .flatMap(ofKind -> ofKind.stream().skip(ENDED_SHOWN))
+                .toList();
+        Set<String> dropped = older.stream().map(DrillRun::id).collect(Collectors.toCollection(HashSet::new));
+        dropped.removeAll(DrillCoverage.needed(older));
+        runs.removeIf(run -> dropped.contains(run.id()));
+    }
+
+    private List<DrillRun> runs(Handle handle, List<String> ids, Map<String, JsonNode> stored) {
+        return handle
+                .createQuery("SELECT id, body, seal FROM drill_run WHERE id IN (<ids>)")
+                .bindList("ids", ids)
                 .map((row, context) -> run(row.getString(1), row.getString(2), row.getString(3), stored))
                 .list()
                 .stream()
                 .flatMap(Optional::stream)
                 .toList();
-    }
-
-    /** Real failovers have a limit of their own, so that they push no drill out of the list. */
-    private static String newestEnded(String like) {
-        return "SELECT id FROM drill_run WHERE ended = 1 AND id " + like + " '" + Drill.RealFailover.ID_PREFIX
-                + "%' ORDER BY since_ms DESC, id DESC LIMIT " + ENDED_SHOWN;
     }
 
     /**
@@ -230,8 +268,11 @@ final class SqlDrills implements DrillStore {
             RowChecksum.requireMatch(seal, where, "drill run " + id, id, body);
             JsonNode stored = StateFile.parse(body);
             DrillRun run = DrillJson.read(stored);
-            unknown.report("drill run " + id, stored, DrillJson.json(run));
-            read.put(run.id(), stored);
+            JsonNode understood = DrillJson.json(run);
+            unknown.report("drill run " + id, stored, understood);
+            if (UnknownContent.in(stored, understood)) {
+                read.put(id, stored);
+            }
             return Optional.of(run);
         } catch (StoreException damaged) {
             LOG.warn("Skipped drill run {}: {}", id, damaged.getMessage());

@@ -276,9 +276,7 @@ public final class Store implements AutoCloseable {
             handle.execute(
                     "DELETE FROM intervention WHERE until_ms < ?",
                     now.minus(HISTORY).toEpochMilli());
-            handle.execute(
-                    "DELETE FROM drill_run WHERE ended = 1 AND since_ms < ?",
-                    now.minus(DRILLS_KEPT).toEpochMilli());
+            SqlDrills.prune(handle, now.minus(DRILLS_KEPT));
             database.shrink(handle);
             return next;
         });

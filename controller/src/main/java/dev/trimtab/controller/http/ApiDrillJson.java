@@ -14,12 +14,24 @@ import java.util.Optional;
 
 /** Drill runs as JSON for the API. */
 final class ApiDrillJson {
+    /** A list has hundreds of runs, and a full failover thousands of names. */
+    private static final int LISTED_NAMES_MAX = 1_000;
+
     private ApiDrillJson() {}
 
     static JsonObject of(DrillRun run) {
+        return of(run, run.drill().names().size());
+    }
+
+    /** A run as an item of a list. */
+    static JsonObject listed(DrillRun run) {
+        return of(run, LISTED_NAMES_MAX);
+    }
+
+    private static JsonObject of(DrillRun run, int namesMax) {
         return new ApiJson()
                 .put("id", run.id())
-                .put("drill", drill(run.drill()))
+                .put("drill", drill(run.drill(), namesMax))
                 .put("actor", run.actor())
                 .put("reason", run.reason())
                 .put("requestedAt", run.requestedAt())
@@ -91,14 +103,15 @@ final class ApiDrillJson {
                 .putIfPresent("seconds", objective.measured().map(ApiDrillJson::seconds));
     }
 
-    private static ApiJson drill(Drill drill) {
+    private static ApiJson drill(Drill drill, int namesMax) {
         ApiJson json = new ApiJson()
                 .put("kind", drill.kind())
                 .put("name", drill.name())
                 .put("cdn", drill.cdn())
                 .put("regions", InterventionJson.orAll(drill.regions()));
         if (drill instanceof Drill.FullFailover) {
-            json.put("names", drill.names());
+            json.put("names", drill.names().stream().limit(namesMax))
+                    .put("namesInAll", drill.names().size());
         }
         return switch (drill) {
             case Drill.Live live ->

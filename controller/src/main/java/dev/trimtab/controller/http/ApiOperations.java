@@ -155,7 +155,11 @@ final class ApiOperations {
                 request -> ApiExchange.json(
                         request, 200, drills.list(ListPage.of(request), RequestBody.steered(request), cdn(request))));
         answer("drillRun", request -> tagged(request, DrillReports.json(drills.run(parameter(request, "id")), ports)));
-        answer(
+        blocking(
+                "drillReportJson",
+                request -> ApiExchange.json(
+                        request, 200, DrillReports.withAudit(drills.run(parameter(request, "id")), ports)));
+        blocking(
                 "drillReport",
                 request -> ApiExchange.page(request, DrillReports.page(drills.run(parameter(request, "id")), ports)));
         for (InterventionRoutes.Kind kind : InterventionRoutes.Kind.values()) {

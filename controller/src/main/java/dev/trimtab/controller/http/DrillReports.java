@@ -2,7 +2,9 @@ package dev.trimtab.controller.http;
 
 import dev.trimtab.core.event.PrintableText;
 import dev.trimtab.core.intervention.Intervention;
+import dev.trimtab.operations.audit.AuditLink;
 import dev.trimtab.operations.drill.Drill;
+import dev.trimtab.operations.drill.DrillAudit;
 import dev.trimtab.operations.drill.DrillFinding;
 import dev.trimtab.operations.drill.DrillFindings;
 import dev.trimtab.operations.drill.DrillRun;
@@ -15,7 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** The report of a run, and the commands for its findings. No token may read the audit log, so it is not part of it. */
+/** The report of a run, and the commands for its findings. */
 final class DrillReports {
     /** Begins the verb of each command for findings, the only commands that a real failover takes. */
     static final String FINDING = "finding-";
@@ -39,8 +41,38 @@ final class DrillReports {
                 : json;
     }
 
+    /** With the audit entries of the run. Blocks. */
+    static JsonObject withAudit(DrillRun run, ApiPorts ports) {
+        DrillAudit audit = DrillAudit.read(run, ports.audit());
+        return json(run, ports)
+                .put(
+                        "audit",
+                        new ApiJson()
+                                .put("entries", audit.links().stream().map(DrillReports::entry))
+                                .put("flaws", audit.flaws())
+                                .putIfPresent("incomplete", audit.incomplete())
+                                .json());
+    }
+
+    private static ApiJson entry(AuditLink link) {
+        return new ApiJson()
+                .put("at", link.entry().at())
+                .put("controller", link.controller())
+                .put("sequence", link.sequence())
+                .put("actor", link.entry().actor())
+                .put("action", link.entry().action())
+                .put("subject", link.entry().subject())
+                .put("sentence", link.entry().sentence())
+                .put("hash", link.hash());
+    }
+
+    /** Blocks. */
     static String page(DrillRun run, ApiPorts ports) {
-        return DrillPage.of(run, inForce(run, ports), ports.clock().instant());
+        return DrillPage.of(
+                run,
+                inForce(run, ports),
+                DrillAudit.read(run, ports.audit()),
+                ports.clock().instant());
     }
 
     private static List<Intervention> inForce(DrillRun run, ApiPorts ports) {

@@ -1,17 +1,17 @@
 package dev.trimtab.controller.http;
 
+import dev.trimtab.config.IncidentIndex;
 import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.name.SteeredName;
+import dev.trimtab.core.spec.DrillTemplate;
 import dev.trimtab.core.spec.FailureClass;
 import dev.trimtab.core.spec.NameSpec;
 import dev.trimtab.core.status.RoundView;
 import dev.trimtab.operations.drill.Drill;
-import dev.trimtab.operations.drill.DrillApproval;
-import dev.trimtab.operations.drill.DrillLimits;
 import dev.trimtab.operations.drill.DrillRun;
 import dev.trimtab.operations.round.DrillPreflight;
-import dev.trimtab.sim.replay.Library;
+import dev.trimtab.operations.schedule.DrillTemplates;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.time.Instant;
@@ -37,10 +37,36 @@ final class DrillRequest extends RequestBody {
 
     /** @throws ApiProblem with all errors when the body describes no valid drill */
     DrillRun run(String id, String actor, Instant now) {
-        DrillRun run =
-                DrillRun.accepted(id, drill(now), limits(), actor, reason(), new TreeMap<>(), new TreeMap<>(), now);
+        Drill.Kind kind = kind();
+        Optional<NameSpec> spec = name("name");
+        if (text("name").isEmpty() && kind != Drill.Kind.FULL_FAILOVER) {
+            fault("/name", "is required: a configured name");
+        }
+        Optional<CdnId> target = cdn();
+        if (spec.isPresent()
+                && target.isPresent()
+                && spec.get().target(target.get()).isEmpty()) {
+            fault("/cdn", spec.get().name() + " has no target at " + target.get());
+        }
+        SortedSet<RegionId> regions = regions();
+        String reason = reason();
+        DrillTemplate.Action action = action(kind);
+        requireNoFaults();
+        CdnId cdn = target.orElseThrow();
+        List<SteeredName> names = spec.map(one -> List.of(one.name())).orElseGet(() -> namesOn(cdn, regions));
+        DrillRun run = DrillRun.accepted(
+                id,
+                DrillTemplates.drill(kind, action, names, cdn, regions, round, now),
+                DrillTemplates.limits(
+                        objectives(),
+                        DrillTemplates.guardrails(action).filter(any -> body().containsKey("guardrails"))),
+                actor,
+                reason,
+                new TreeMap<>(),
+                new TreeMap<>(),
+                now);
         int approvals = body().getInteger("approvals", 0);
-        return approvals == 0 ? run : run.awaiting(approvals, DrillApproval.USUALLY_WITHIN);
+        return approvals == 0 ? run : run.awaiting(approvals, DrillTemplate.Approvals.USUALLY_WITHIN);
     }
 
     private static List<String> fields(Drill.Kind kind) {
@@ -61,32 +87,47 @@ final class DrillRequest extends RequestBody {
         return Stream.concat(some.stream(), more.stream()).toList();
     }
 
-    private Drill drill(Instant now) {
+    /** Without a valid kind, the other fields are checked as those of a live drain. */
+    private Drill.Kind kind() {
         Optional<Drill.Kind> given = text("kind").flatMap(Drill.Kind::named);
         given.ifPresent(kind -> body().fieldNames().stream()
                 .filter(field -> !fields(kind).contains(field))
                 .forEach(field -> fault("/" + field, "does not belong to a drill of kind " + kind.word())));
-        Drill.Kind kind = given.orElse(Drill.Kind.LIVE_DRAIN);
-        Optional<NameSpec> spec = name("name");
-        if (text("name").isEmpty() && kind != Drill.Kind.FULL_FAILOVER) {
-            fault("/name", "is required: a configured name");
+        return given.orElse(Drill.Kind.LIVE_DRAIN);
+    }
+
+    private DrillTemplate.Action action(Drill.Kind kind) {
+        return switch (kind) {
+            case TABLETOP -> {
+                String incident = text("incident").orElse("");
+                IncidentIndex.objection(incident).ifPresent(why -> fault("/incident", why));
+                yield new DrillTemplate.ReplayIncident(incident);
+            }
+            case ACCESS ->
+                new DrillTemplate.AwaitCheckIn(
+                        text("person"), time(body(), "within").orElse(DrillTemplate.AwaitCheckIn.USUALLY_WITHIN));
+            case SHADOW -> injectFault();
+            case CANARY_RECORD -> new DrillTemplate.MoveTestRecord();
+            case STANDBY_WARM, LIVE_DRAIN, FULL_FAILOVER, ORIGIN_ONLY -> moveUsers(kind);
+            case REAL_FAILOVER ->
+                throw new IllegalStateException("a real failover is not a kind that can be requested");
+        };
+    }
+
+    private DrillTemplate.InjectFault injectFault() {
+        FailureClass fault = failureClass().orElse(FailureClass.STATUS);
+        Duration lasts = time(body(), "lasts").orElse(DrillTemplate.InjectFault.USUALLY_LASTS);
+        if (lasts.isZero() || lasts.compareTo(Drill.Shadow.MAX) > 0) {
+            fault("/lasts", "must be 1s to 6h");
         }
-        Optional<CdnId> target = cdn();
-        if (spec.isPresent()
-                && target.isPresent()
-                && spec.get().target(target.get()).isEmpty()) {
-            fault("/cdn", spec.get().name() + " has no target at " + target.get());
-        }
-        SortedSet<RegionId> regions = regions();
-        reason();
-        Duration ramp = time(
-                body(),
-                "ramp",
-                Duration.ofMinutes(kind == Drill.Kind.FULL_FAILOVER || kind == Drill.Kind.ORIGIN_ONLY ? 5 : 0));
-        Duration hold = time(body(), "hold", Duration.ofMinutes(kind == Drill.Kind.STANDBY_WARM ? 15 : 10));
-        Duration max = time(body(), "max", ramp.plus(hold).plus(Duration.ofMinutes(10)));
-        if (max.compareTo(ramp.plus(hold)) <= 0 || max.compareTo(Drill.Live.MAX) > 0) {
-            fault("/max", "must be longer than ramp and hold together, and at most 1d");
+        return new DrillTemplate.InjectFault(fault, lasts);
+    }
+
+    private DrillTemplate.MoveUsers moveUsers(Drill.Kind kind) {
+        DrillTemplate.Times times =
+                DrillTemplate.Times.of(kind.word(), time(body(), "ramp"), time(body(), "hold"), time(body(), "max"));
+        if (!times.valid()) {
+            fault("/max", DrillTemplate.Times.RULE);
         }
         Optional<Integer> share = Optional.ofNullable(body().getInteger("shareBp"));
         if (kind == Drill.Kind.STANDBY_WARM
@@ -94,45 +135,20 @@ final class DrillRequest extends RequestBody {
                         .isPresent()) {
             fault("/shareBp", "must be 100 to 500, which is 1 to 5 %");
         }
-        Optional<FailureClass> fault = failureClass();
-        Duration lasts = time(body(), "lasts", Duration.ofMinutes(10));
-        if (lasts.isZero() || lasts.compareTo(Drill.Shadow.MAX) > 0) {
-            fault("/lasts", "must be 1s to 6h");
-        }
-        if (kind == Drill.Kind.TABLETOP) {
-            Library.objection(text("incident").orElse("")).ifPresent(why -> fault("/incident", why));
-        }
-        requireNoFaults();
-        CdnId cdn = target.orElseThrow();
-        List<SteeredName> names = spec.map(one -> List.of(one.name())).orElseGet(() -> namesOn(cdn, regions));
-        SteeredName name = names.getFirst();
-        return switch (kind) {
-            case TABLETOP ->
-                new Drill.Tabletop(name, cdn, regions, text("incident").orElseThrow());
-            case ACCESS ->
-                new Drill.Access(name, cdn, regions, text("person"), time(body(), "within", Duration.ofMinutes(15)));
-            case SHADOW -> new Drill.Shadow(name, cdn, regions, fault.orElseThrow(), lasts);
-            case CANARY_RECORD -> new Drill.CanaryRecord(name, cdn, regions);
-            case STANDBY_WARM ->
-                new Drill.StandbyWarm(
-                        name, cdn, regions, share.orElse(Drill.StandbyWarm.SHARE_MIN_BP), ramp, hold, max);
-            case LIVE_DRAIN -> new Drill.LiveDrain(name, cdn, regions, ramp, hold, max);
-            case FULL_FAILOVER -> new Drill.FullFailover(names, cdn, regions, ramp, hold, max);
-            case REAL_FAILOVER -> throw new IllegalStateException("the contract lets nobody request a real failover");
-            case ORIGIN_ONLY -> {
-                int bp = share.orElseGet(() -> DrillPreflight.originShareBp(round, name, cdn, regions, now));
-                yield new Drill.OriginOnly(name, cdn, regions, bp, ramp, hold, max);
-            }
-        };
+        JsonObject guardrails = body().getJsonObject("guardrails", new JsonObject());
+        return new DrillTemplate.MoveUsers(
+                share,
+                times,
+                Optional.ofNullable(guardrails.getInteger("errorRatioBp")),
+                Optional.ofNullable(guardrails.getLong("latencyMs")).map(Duration::ofMillis),
+                Optional.ofNullable(guardrails.getLong("originRps")));
     }
 
     private List<SteeredName> namesOn(CdnId cdn, SortedSet<RegionId> regions) {
         List<SteeredName> names = DrillPreflight.namesOn(round, cdn, regions);
-        if (names.isEmpty() || names.size() > Drill.FullFailover.NAMES_MAX) {
+        if (names.isEmpty()) {
             throw new ApiProblem(
-                    ApiProblem.Code.CONFLICT,
-                    "the drill cannot start: " + names.size() + " names have users on " + cdn
-                            + ", and a full failover takes 1 to " + Drill.FullFailover.NAMES_MAX);
+                    ApiProblem.Code.CONFLICT, "the drill cannot start: " + DrillTemplates.withoutNames(cdn));
         }
         return names;
     }
@@ -154,26 +170,17 @@ final class DrillRequest extends RequestBody {
         return fault;
     }
 
-    private DrillLimits limits() {
+    private DrillTemplate.Objectives objectives() {
         JsonObject limits = body().getJsonObject("limits", new JsonObject());
-        return new DrillLimits(
-                time(limits, "applied", DrillLimits.USUAL.applied()),
-                time(limits, "followed", DrillLimits.USUAL.followed()),
-                time(limits, "restored", DrillLimits.USUAL.restored()),
+        return new DrillTemplate.Objectives(
                 time(limits, "detected"),
                 time(limits, "decided"),
-                Optional.ofNullable(body().getJsonObject("guardrails"))
-                        .map(given -> new DrillLimits.Guardrails(
-                                Optional.ofNullable(given.getInteger("errorRatioBp")),
-                                Optional.ofNullable(given.getLong("latencyMs")).map(Duration::ofMillis),
-                                Optional.ofNullable(given.getLong("originRps")))));
+                time(limits, "applied"),
+                time(limits, "followed"),
+                time(limits, "restored"));
     }
 
     private static Optional<Duration> time(JsonObject in, String field) {
         return Optional.ofNullable(in.getString(field)).flatMap(RequestBody::duration);
-    }
-
-    private static Duration time(JsonObject in, String field, Duration defaultValue) {
-        return time(in, field).orElse(defaultValue);
     }
 }

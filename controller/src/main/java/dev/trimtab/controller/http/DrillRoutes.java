@@ -51,7 +51,7 @@ final class DrillRoutes {
                 run -> ListPage.position(run.requestedAt(), run.id()),
                 Comparator.reverseOrder());
         JsonArray items = new JsonArray();
-        part.items().forEach(run -> items.add(ApiDrillJson.of(run)));
+        part.items().forEach(run -> items.add(ApiDrillJson.listed(run)));
         return part.head().put("items", items);
     }
 

@@ -76,7 +76,7 @@ public record PrometheusQuery(Vertx vertx, Proxies proxies) {
         if (server.isEmpty()) {
             return new Reading.Unknown("`prometheus` of " + signal + " is not a valid URL");
         }
-        // With a time limit of its own, the server stops a query that nobody waits for any more.
+        // With a time limit of its own, the server stops a query that we have given up.
         String form = Http.form(Map.of(
                 "query",
                 signal.query(),

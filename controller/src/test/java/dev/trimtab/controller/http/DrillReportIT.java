@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.core.intervention.Intervention;
+import dev.trimtab.operations.audit.AuditEntry;
 import dev.trimtab.operations.contract.DrillStoreContract;
 import java.net.http.HttpResponse;
 import java.time.Instant;
@@ -59,7 +60,28 @@ class DrillReportIT extends AgainstRunningApi {
                 .extracting(link -> link.entry().action())
                 .containsExactly("drill.finding-add", "drill.finding-assign", "drill.finding-close");
         assertThat(get("/v1/events?type=drill.*").body()).doesNotContain("failover-1");
-        assertThat(get(RUN + "/report").body()).doesNotContain("drill.finding-add");
+        assertThat(get(RUN + "/report").body()).contains("drill.finding-add");
+    }
+
+    @Test
+    void both_reports_have_the_audit_entries_of_the_run_and_outlast_the_store() throws Exception {
+        Instant now = api.now.get();
+        api.drills.put(DrillStoreContract.failover("failover-1", now));
+        api.audit.append(new AuditEntry("1", now, "ops", "drain.start", "drain-1", "<ours>"));
+        api.audit.append(new AuditEntry("2", now, "ops", "drain.start", "drain-2", "unrelated"));
+
+        JsonNode report = JSON.readTree(get(RUN + "/report.json").body());
+
+        assertThat(contract().faults("DrillRun", report)).isEmpty();
+        assertThat(report.at("/audit/entries").findValuesAsText("sentence")).containsExactly("<ours>");
+        assertThat(get(RUN + "/report").body()).contains("&lt;ours&gt;").doesNotContain("unrelated");
+
+        api.auditLog.becomeUnreadable();
+
+        JsonNode without = JSON.readTree(get(RUN + "/report.json").body());
+        assertThat(without.path("objectives")).isEqualTo(report.path("objectives"));
+        assertThat(without.at("/audit/incomplete").asText()).contains("the store cannot be read");
+        assertThat(get(RUN + "/report").body()).contains("Approved by on-call", "the store cannot be read");
     }
 
     @Test
@@ -74,7 +96,7 @@ class DrillReportIT extends AgainstRunningApi {
     }
 
     @Test
-    void nobody_requests_aborts_or_pauses_a_real_failover() throws Exception {
+    void a_real_failover_cannot_be_requested_aborted_or_paused() throws Exception {
         api.drills.put(DrillStoreContract.failover("failover-1", api.now.get()));
         String request =
                 "{\"kind\":\"real-failover\",\"name\":\"www.steer.example.com\",\"cdn\":\"west\",\"reason\":\"x\"}";

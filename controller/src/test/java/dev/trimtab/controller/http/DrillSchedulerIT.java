@@ -129,7 +129,7 @@ class DrillSchedulerIT extends AgainstRunningApi {
         api.drillScheduler().run();
 
         assertThat(skippedBecause(api.drills.all().getFirst())).contains("west has no users", "not settled");
-        assertThat(skippedBecause(api.drills.all().getLast())).contains("0 names have users on west");
+        assertThat(skippedBecause(api.drills.all().getLast())).contains("no steered name has users on west");
         assertThat(get("/v1/events?type=drill.*").body()).contains("skipped: ");
         assertThat(get("/v1/drill-runs/drill-a-20261124-1000/report").body()).contains("skipped: ");
     }

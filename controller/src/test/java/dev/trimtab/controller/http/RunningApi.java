@@ -86,7 +86,8 @@ public final class RunningApi implements AutoCloseable {
     final List<RecordEdits.Edit> edited = new CopyOnWriteArrayList<>();
 
     public final FakeRestoration restoration = new FakeRestoration(replaced);
-    public final AuditTrail audit = new MemoryAudit().of("test");
+    public final MemoryAudit auditLog = new MemoryAudit();
+    public final AuditTrail audit = auditLog.of("test");
     public final AtomicReference<StoreState> store = new AtomicReference<>(Rounds.STORE);
     public final Metrics metrics = new Metrics("test");
     public final EventJournal journal = new EventJournal(1_000, List.of(metrics));

@@ -68,12 +68,17 @@ public sealed interface Intervention {
                 : this;
     }
 
-    /** A copy that applies to one region only. */
-    default Intervention in(RegionId region) {
+    /** A copy that applies to one of its names, in one region only. */
+    default Intervention in(SteeredName name, RegionId region) {
         return switch (this) {
             case Drain drain ->
                 new Drain(
-                        drain.id, drain.cdn, drain.names, new TreeSet<>(Set.of(region)), drain.lastResort, drain.claim);
+                        drain.id,
+                        drain.cdn,
+                        new TreeSet<>(Set.of(name)),
+                        new TreeSet<>(Set.of(region)),
+                        drain.lastResort,
+                        drain.claim);
             case Pin pin -> new Pin(pin.id, pin.name, Optional.of(region), pin.shares, pin.claim);
             case Freeze freeze -> freeze;
         };

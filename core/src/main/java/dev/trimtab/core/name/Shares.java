@@ -3,6 +3,7 @@ package dev.trimtab.core.name;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -112,6 +113,19 @@ public record Shares(SortedMap<CdnId, Integer> bp) {
     /** The share of a CDN in basis points; 0 when it has none. */
     public int of(CdnId cdn) {
         return bp.getOrDefault(cdn, 0);
+    }
+
+    /** These shares with another one for a CDN. The others divide the rest in proportion; empty when there are none. */
+    public Optional<Shares> with(CdnId cdn, int shareBp) {
+        Map<CdnId, Long> others = new TreeMap<>();
+        bp.forEach((other, share) -> others.put(other, (long) share));
+        others.remove(cdn);
+        if (others.isEmpty()) {
+            return Optional.empty();
+        }
+        SortedMap<CdnId, Integer> divided = apportion(WHOLE - shareBp, others);
+        divided.put(cdn, shareBp);
+        return Optional.of(new Shares(divided));
     }
 
     /** Basis points that move to another CDN between this split and the other one. */

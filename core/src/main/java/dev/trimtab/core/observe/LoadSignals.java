@@ -121,9 +121,13 @@ public record LoadSignals(
 
     /** The error ratio of a CDN in basis points, if it is known and above its limit. */
     public Optional<Integer> tooManyErrorsBp(CdnSpec cdn) {
-        return of(cdn.id()).errorRatio() instanceof Reading.Known(double ratio)
-                ? Optional.of((int) Math.round(ratio * Shares.WHOLE))
-                        .filter(bp -> bp > cdn.signals().maxErrorBp())
+        return tooManyErrorsBp(cdn.id(), cdn.signals().maxErrorBp());
+    }
+
+    /** The same for another limit. */
+    public Optional<Integer> tooManyErrorsBp(CdnId cdn, int limitBp) {
+        return of(cdn).errorRatio() instanceof Reading.Known(double ratio)
+                ? Optional.of((int) Math.round(ratio * Shares.WHOLE)).filter(bp -> bp > limitBp)
                 : Optional.empty();
     }
 

@@ -194,7 +194,7 @@ public final class Decider {
                 heldIntervention = heldIntervention.or(() -> hold);
                 held |= hold.isPresent();
                 if (hold.isEmpty() && covers(one, region)) {
-                    accepted.add(one.in(region));
+                    accepted.add(one.in(situation.name().name(), region));
                 }
             }
             inForce.addAll(0, held ? accepted : List.of(one));

@@ -40,28 +40,56 @@ public record DrillTemplate(
         }
     }
 
+    /** How long a drill moves users, how long they stay, and when they return at the latest. */
+    public record Times(Duration ramp, Duration hold, Duration max) {
+        /** The limit for an operator's drain, too. */
+        public static final Duration LONGEST = Duration.ofDays(1);
+
+        /** What {@link #valid} requires of {@code max}. */
+        public static final String RULE = "must be longer than ramp and hold together, and at most 1d";
+
+        /** A time that is not given has the default of the kind. */
+        public static Times of(String kind, Optional<Duration> ramp, Optional<Duration> hold, Optional<Duration> max) {
+            boolean large = kind.equals("full-failover") || kind.equals("origin-only");
+            Duration moves = ramp.orElse(Duration.ofMinutes(large ? 5 : 0));
+            Duration stays = hold.orElse(Duration.ofMinutes(kind.equals("standby-warm") ? 15 : 10));
+            return new Times(moves, stays, max.orElse(moves.plus(stays).plusMinutes(10)));
+        }
+
+        public boolean valid() {
+            return max.compareTo(ramp.plus(hold)) > 0 && max.compareTo(LONGEST) <= 0;
+        }
+    }
+
     /**
      * Moves real users. The last three values are its guardrails; an empty one has the default of every drill.
      *
-     * @param shareBp empty for a drain, and for as many users as an origin can take
+     * @param shareBp empty for a drain, for the least share of a standby, and for as many users as an origin can take
      */
     public record MoveUsers(
             Optional<Integer> shareBp,
-            Duration ramp,
-            Duration hold,
-            Duration max,
+            Times times,
             Optional<Integer> errorRatioBp,
             Optional<Duration> latency,
             Optional<Long> originRps)
-            implements Action {}
+            implements Action {
+        @Override
+        public Duration max() {
+            return times.max().compareTo(Times.LONGEST) > 0 ? Times.LONGEST : times.max();
+        }
+    }
 
-    public record InjectFault(FailureClass fault, Duration lasts) implements Action {}
+    public record InjectFault(FailureClass fault, Duration lasts) implements Action {
+        public static final Duration USUALLY_LASTS = Duration.ofMinutes(10);
+    }
 
     public record ReplayIncident(String incident) implements Action {}
 
     public record MoveTestRecord() implements Action {}
 
-    public record AwaitCheckIn(Optional<String> person, Duration within) implements Action {}
+    public record AwaitCheckIn(Optional<String> person, Duration within) implements Action {
+        public static final Duration USUALLY_WITHIN = Duration.ofMinutes(15);
+    }
 
     /** Time limits; an empty one has the default of every drill. */
     public record Objectives(
@@ -72,5 +100,7 @@ public record DrillTemplate(
             Optional<Duration> restore) {}
 
     /** @param within how long a run waits for them */
-    public record Approvals(int required, Duration within) {}
+    public record Approvals(int required, Duration within) {
+        public static final Duration USUALLY_WITHIN = Duration.ofHours(1);
+    }
 }

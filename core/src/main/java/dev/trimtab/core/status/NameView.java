@@ -14,6 +14,7 @@ import dev.trimtab.core.safety.SafetyContext;
 import dev.trimtab.core.spec.NameSpec;
 import dev.trimtab.core.sync.SyncStatus;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -48,10 +49,14 @@ public record NameView(
 
     /** The verdicts on a CDN, one for each region that has one. */
     public List<Verdict.State> states(CdnId cdn) {
-        return verdicts.values().stream()
-                .flatMap(byCdn -> Optional.ofNullable(byCdn.get(cdn)).stream())
-                .map(Verdict::state)
-                .toList();
+        List<Verdict.State> states = new ArrayList<>(verdicts.size());
+        for (SortedMap<CdnId, Verdict> byCdn : verdicts.values()) {
+            Verdict verdict = byCdn.get(cdn);
+            if (verdict != null) {
+                states.add(verdict.state());
+            }
+        }
+        return states;
     }
 
     /** The release with which a person has taken over the records; empty when there is none. */

@@ -48,6 +48,13 @@ public record AuditLink(
         return sequence + ":" + hash;
     }
 
+    /** A sentence if the entry does not match its own hash. Only {@link #flaws} finds entries that are missing. */
+    public Optional<String> flaw() {
+        return hash.equals(hash(controller, sequence, previous, entry, heads))
+                ? Optional.empty()
+                : Optional.of("audit of " + controller + ": entry " + sequence + " was changed");
+    }
+
     /**
      * Verifies the chains. Returns one sentence for each entry that was changed or is missing.
      *
@@ -69,8 +76,9 @@ public record AuditLink(
                     flaws.add("audit of " + controller + ": entry " + sequence + " does not follow the one before it");
                     return;
                 }
-                if (!link.hash.equals(hash(controller, sequence, previous, link.entry, link.heads))) {
-                    flaws.add("audit of " + controller + ": entry " + sequence + " was changed");
+                Optional<String> changed = link.flaw();
+                if (changed.isPresent()) {
+                    flaws.add(changed.get());
                     return;
                 }
                 previous = link.hash;

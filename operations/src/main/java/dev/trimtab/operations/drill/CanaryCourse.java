@@ -1,6 +1,5 @@
 package dev.trimtab.operations.drill;
 
-import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.name.Shares;
 import dev.trimtab.core.spec.NameSpec;
@@ -19,20 +18,15 @@ public final class CanaryCourse {
 
     /** The shares without the drilled CDN. A region keeps it when the name has no other target. */
     public static SortedMap<RegionId, Shares> away(NameSpec name, Drill drill, SortedMap<RegionId, Shares> present) {
-        Optional<CdnId> fallback = Stream.concat(
+        Optional<Shares> fallback = Stream.concat(
                         name.fallbackOrder().stream(), name.targets().stream().map(TargetSpec::cdn))
                 .filter(cdn -> !cdn.equals(drill.cdn()))
-                .findFirst();
-        SortedMap<RegionId, Shares> away = new TreeMap<>();
-        present.forEach((region, shares) -> {
-            Map<CdnId, Long> others = new TreeMap<>();
-            shares.bp().forEach((cdn, bp) -> others.put(cdn, (long) bp));
-            others.remove(drill.cdn());
-            if (others.isEmpty()) {
-                fallback.ifPresent(cdn -> others.put(cdn, 1L));
-            }
-            away.put(region, drill.covers(region) && !others.isEmpty() ? Shares.inProportion(others) : shares);
-        });
+                .findFirst()
+                .map(cdn -> Shares.inProportion(Map.of(cdn, 1L)));
+        SortedMap<RegionId, Shares> away = new TreeMap<>(present);
+        away.replaceAll((region, shares) -> drill.covers(region)
+                ? shares.with(drill.cdn(), 0).or(() -> fallback).orElse(shares)
+                : shares);
         return away;
     }
 

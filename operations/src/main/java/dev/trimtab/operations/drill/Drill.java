@@ -5,6 +5,7 @@ import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.name.Shares;
 import dev.trimtab.core.name.SteeredName;
+import dev.trimtab.core.spec.DrillTemplate;
 import dev.trimtab.core.spec.FailureClass;
 import java.time.Duration;
 import java.time.Instant;
@@ -28,7 +29,7 @@ public sealed interface Drill {
         LIVE_DRAIN,
         FULL_FAILOVER,
         ORIGIN_ONLY,
-        /** Not a drill: the leader records it, and nobody can request it. */
+        /** Not a drill: the leader records it, and the API does not accept it. */
         REAL_FAILOVER;
 
         /** As operators write it, such as {@code live-drain}. */
@@ -70,7 +71,7 @@ public sealed interface Drill {
     /** A drill that moves real users for a while, and back. */
     sealed interface Live extends Drill {
         /** The limit for an operator's drain, too. */
-        Duration MAX = Duration.ofDays(1);
+        Duration MAX = DrillTemplate.Times.LONGEST;
 
         /** Each step is a write, and the change budget allows eighteen an hour. */
         int STEPS = 5;
@@ -135,15 +136,12 @@ public sealed interface Drill {
     record FullFailover(
             List<SteeredName> names, CdnId cdn, SortedSet<RegionId> regions, Duration ramp, Duration hold, Duration max)
             implements Live {
-        /** The leader checks each name between two rounds, and stores the list with each change of the run. */
-        public static final int NAMES_MAX = 1_000;
-
         public FullFailover {
             names = List.copyOf(names);
             regions = copy(regions);
             Live.check(ramp, hold, max);
-            if (names.isEmpty() || names.size() > NAMES_MAX) {
-                throw new IllegalArgumentException("a full failover needs 1 to " + NAMES_MAX + " names");
+            if (names.isEmpty()) {
+                throw new IllegalArgumentException("a full failover needs a name");
             }
         }
 

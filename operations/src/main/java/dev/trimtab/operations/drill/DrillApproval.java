@@ -1,6 +1,5 @@
 package dev.trimtab.operations.drill;
 
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 
@@ -11,9 +10,6 @@ import java.util.List;
  * @param given the oldest first
  */
 public record DrillApproval(int required, Instant until, List<Given> given) {
-    /** Later, the conditions of the request may no longer hold. */
-    public static final Duration USUALLY_WITHIN = Duration.ofHours(1);
-
     /** One person's approval. */
     public record Given(String actor, Instant at) {}
 

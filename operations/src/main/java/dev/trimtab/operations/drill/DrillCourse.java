@@ -3,13 +3,11 @@ package dev.trimtab.operations.drill;
 import static dev.trimtab.operations.drill.DrillResults.text;
 
 import dev.trimtab.core.name.Shares;
-import dev.trimtab.core.verify.Convergence;
 import dev.trimtab.operations.drill.DrillMeasurements.Sample;
 import dev.trimtab.operations.drill.DrillOutcome.By;
 import dev.trimtab.operations.drill.DrillRun.Stage;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -29,6 +27,9 @@ public final class DrillCourse {
     /** A return may wait for the approval of an operator. After this time the drill ends without it. */
     static final Duration RESTORED_WITHIN = Duration.ofHours(24);
 
+    /** The average share of many names changes a little in every round. A smaller change is not worth a write. */
+    private static final int AVERAGE_CHANGE_BP = 100;
+
     private DrillCourse() {}
 
     /** Ends a run that has waited too long for people. */
@@ -37,8 +38,7 @@ public final class DrillCourse {
         if (run.drill() instanceof Drill.Access access && waited.compareTo(access.within()) > 0) {
             return run.end(
                     By.COMPLETED,
-                    access.person().map(person -> person + " did not check").orElse("nobody checked") + " in within "
-                            + text(access.within()),
+                    access.person().orElse("the person on call") + " did not check in within " + text(access.within()),
                     now);
         }
         return run.approval()
@@ -66,13 +66,14 @@ public final class DrillCourse {
             return next;
         }
         boolean due = run.stage().drains() && !now.isBefore(run.renewedAt().plus(RENEWED_EVERY));
-        return due || news(stored.measured(), seen.sample()) ? next.renewed(now) : stored;
+        return due || news(drill, stored.measured(), seen.sample()) ? next.renewed(now) : stored;
     }
 
     /** Whether a sample is worth a write to the store: the share has changed, or the origin has a new peak. */
-    private static boolean news(DrillMeasurements known, Sample sample) {
+    private static boolean news(Drill.Live drill, DrillMeasurements known, Sample sample) {
+        int leastBp = drill.names().size() == 1 ? 1 : AVERAGE_CHANGE_BP;
         return known.samples().isEmpty()
-                || known.samples().getLast().shareBp() != sample.shareBp()
+                || Math.abs(known.samples().getLast().shareBp() - sample.shareBp()) >= leastBp
                 || sample.originRps().orElse(-1L) > known.originPeakRps().orElse(-1L);
     }
 
@@ -93,7 +94,7 @@ public final class DrillCourse {
                 .filter(pause -> !now.isBefore(pause.until()))
                 .map(pause -> run.end(
                         By.ABORTED,
-                        "nobody resumed the drill within " + text(Duration.between(pause.since(), pause.until())),
+                        "the pause reached its limit of " + text(Duration.between(pause.since(), pause.until())),
                         now));
     }
 
@@ -144,48 +145,24 @@ public final class DrillCourse {
     }
 
     private static DrillRun hold(DrillRun before, Drill.Live drill, DrillObservation seen, Instant now) {
-        DrillRun run = drill.leavesCdn() ? before.measuring(next -> next.curve = seen.curve()) : before;
-        if (drill.leavesCdn() && run.measured().followed().isEmpty()) {
-            Duration since = between(seen.publishedAt(), now);
-            Optional<Duration> followed = Convergence.reached(seen.curve(), 95);
-            if (followed.isPresent()
-                    || (seen.resolvers() > 0 && since.compareTo(run.limits().followed()) > 0)) {
-                return run.measuring(next -> next.followed = Optional.of(followed.orElse(since)))
-                        .noted(
-                                now,
-                                "the resolvers of " + (followed.isPresent() ? "" : "less than ") + "95 % of "
-                                        + seen.resolvers() + " vantages answer the new shares after "
-                                        + text(followed.orElse(since)));
+        DrillRun run = before.with(next -> {
+            if (drill.leavesCdn()) {
+                next.measured =
+                        next.measured.following(seen, before.limits().followed(), now, news -> next.note(now, news));
             }
-        }
-        Instant cached = seen.heldAt().orElse(now).plus(seen.ttl().multipliedBy(2));
-        DrillMeasurements known = run.measured();
-        if (known.lateBp().isEmpty() && known.leftBp().isEmpty() && !now.isBefore(cached)) {
-            Optional<Integer> late = late(known.curve());
-            if (late.isPresent() || seen.sample().requestsBp().isPresent()) {
-                return run.measuring(next -> {
-                            next.lateBp = late;
-                            next.leftBp = seen.sample().requestsBp();
-                        })
-                        .renewed(now);
-            }
+            next.measured = next.measured.afterTwoTtls(seen, now);
+        });
+        DrillMeasurements known = before.measured();
+        if (!run.measured().followed().equals(known.followed())
+                || !run.measured().lateBp().equals(known.lateBp())
+                || !run.measured().leftBp().equals(known.leftBp())) {
+            return run.renewed(now);
         }
         if (run.pause().isPresent() || now.isBefore(run.since().plus(drill.hold()))) {
             return run;
         }
-        Optional<Integer> moved = known.samples()
-                .getFirst()
-                .requestsBp()
-                .flatMap(first -> seen.sample().requestsBp().map(last -> Math.abs(first - last)));
-        return run.measuring(next -> next.movedBp = moved)
+        return run.with(next -> next.measured = next.measured.movedUntil(seen.sample()))
                 .end(By.COMPLETED, "held for " + drill.hold().toSeconds() + " s; users return now", now);
-    }
-
-    private static Optional<Integer> late(List<Convergence.Point> curve) {
-        return curve.stream()
-                .reduce((earlier, later) -> later)
-                .filter(last -> last.asked() > 0)
-                .map(last -> Shares.WHOLE - Shares.WHOLE * last.following() / last.asked());
     }
 
     private static Optional<DrillRun> relapse(DrillRun run, Drill.Live drill, DrillObservation seen, Instant now) {

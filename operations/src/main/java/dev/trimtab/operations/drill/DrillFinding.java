@@ -8,7 +8,7 @@ import java.util.Optional;
  * Something that a run has shown, and that somebody must correct.
  *
  * @param id unique in its run: a number, or {@code objective-2} for a missed objective
- * @param task empty for a missed objective that nobody has taken yet
+ * @param task empty for a missed objective that has no owner yet
  */
 public record DrillFinding(String id, String text, Optional<Task> task, Optional<Closed> closed) {
     /** Who must correct it until when, and who has entered that. */

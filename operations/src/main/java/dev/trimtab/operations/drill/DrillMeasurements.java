@@ -2,6 +2,7 @@ package dev.trimtab.operations.drill;
 
 import dev.trimtab.core.name.ImmutableMaps;
 import dev.trimtab.core.name.ProviderId;
+import dev.trimtab.core.name.Shares;
 import dev.trimtab.core.verify.Convergence;
 import java.time.Duration;
 import java.time.Instant;
@@ -111,6 +112,49 @@ public record DrillMeasurements(
                     .filter(rps -> rps > originPeakRps.orElse(-1L))
                     .or(() -> originPeakRps);
         });
+    }
+
+    /**
+     * A copy with the resolvers' curve, and with the time until 95 % of them followed once that is known or beyond its limit.
+     *
+     * @param timeline gets a sentence when that time is new
+     */
+    DrillMeasurements following(DrillObservation seen, Duration limit, Instant now, Consumer<String> timeline) {
+        Duration since = DrillCourse.between(seen.publishedAt(), now);
+        Optional<Duration> reached = Convergence.reached(seen.curve(), 95);
+        boolean known =
+                followed.isEmpty() && (reached.isPresent() || (seen.resolvers() > 0 && since.compareTo(limit) > 0));
+        if (known) {
+            timeline.accept("the resolvers of " + (reached.isPresent() ? "" : "less than ") + "95 % of "
+                    + seen.resolvers() + " vantages answer the new shares after "
+                    + DrillResults.text(reached.orElse(since)));
+        }
+        return with(next -> {
+            next.curve = seen.curve();
+            next.followed = known ? Optional.of(reached.orElse(since)) : followed;
+        });
+    }
+
+    /** A copy with what is left at the CDN, when two TTLs have just passed since the providers had the plan. */
+    DrillMeasurements afterTwoTtls(DrillObservation seen, Instant now) {
+        if (lateBp.isPresent() || leftBp.isPresent() || !seen.cachesExpired(now)) {
+            return this;
+        }
+        return with(next -> {
+            next.lateBp = curve.stream()
+                    .reduce((earlier, later) -> later)
+                    .filter(last -> last.asked() > 0)
+                    .map(last -> Shares.WHOLE - Shares.WHOLE * last.following() / last.asked());
+            next.leftBp = seen.sample().requestsBp();
+        });
+    }
+
+    /** A copy with the change of the CDN's part of all requests from the first sample to this one. */
+    DrillMeasurements movedUntil(Sample last) {
+        return with(next -> next.movedBp = samples.stream()
+                .findFirst()
+                .flatMap(Sample::requestsBp)
+                .flatMap(first -> last.requestsBp().map(bp -> Math.abs(first - bp))));
     }
 
     /** A changed copy. */

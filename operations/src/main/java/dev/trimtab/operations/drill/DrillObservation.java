@@ -37,6 +37,12 @@ public record DrillObservation(
         return accepted.values().stream().max(Instant::compareTo);
     }
 
+    /** Whether two TTLs have passed since then. */
+    boolean cachesExpired(Instant now) {
+        return heldAt().filter(held -> !now.isBefore(held.plus(ttl.multipliedBy(2))))
+                .isPresent();
+    }
+
     /** Number of vantages whose resolvers were queried since the newest plan. */
     int resolvers() {
         return curve.isEmpty() ? 0 : curve.getLast().asked();

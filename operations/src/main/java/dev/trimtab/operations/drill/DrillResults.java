@@ -25,6 +25,9 @@ public final class DrillResults {
 
     /** In the order in which they are reached. */
     static List<Objective> objectives(DrillRun run) {
+        if (stayed(run)) {
+            return List.of();
+        }
         DrillMeasurements measured = run.measured();
         DrillLimits limits = run.limits();
         Result never = run.ended() ? Result.MISSED : Result.OPEN;
@@ -44,12 +47,14 @@ public final class DrillResults {
         }
         all.addAll(
                 switch (run.drill()) {
-                    // While the CDN has a share, every answer of a resolver fits the plans before and after.
                     case Drill.Live live ->
-                        live.leavesCdn() ? List.of(accepted, followed, restored) : List.of(accepted, restored);
+                        leftCdn(run) ? List.of(accepted, followed, restored) : List.of(accepted, restored);
                     case Drill.Shadow shadow -> List.of(moved, restored);
                     case Drill.Tabletop tabletop -> List.of(moved, restored);
-                    case Drill.RealFailover failover -> List.of(acceptedInFailover(run, unseen), followed);
+                    case Drill.RealFailover failover ->
+                        leftCdn(run)
+                                ? List.of(acceptedInFailover(run, unseen), followed)
+                                : List.of(acceptedInFailover(run, unseen));
                     case Drill.CanaryRecord canary -> List.of(accepted);
                     case Drill.Access access ->
                         List.of(new Objective("a drain was tried", measured.applied(), access.within(), never));
@@ -57,7 +62,7 @@ public final class DrillResults {
         return all;
     }
 
-    /** Some names may have moved in time while others never did. A CDN may also recover before anybody moves. */
+    /** Some names may have moved in time while others never did. A CDN may also recover before any user moves. */
     private static Objective acceptedInFailover(DrillRun run, Result unseen) {
         Duration limit = run.limits().applied();
         boolean late =
@@ -72,6 +77,9 @@ public final class DrillResults {
     /** What else a run of this kind measures. */
     public static List<Figure> figures(DrillRun run) {
         DrillMeasurements measured = run.measured();
+        if (stayed(run)) {
+            return List.of(new Figure("users stayed, as they should", "yes"));
+        }
         List<Figure> all = new ArrayList<>();
         if (simulated(run.drill()) || run.real()) {
             all.add(time(DETECTED, measured.detected()));
@@ -80,23 +88,13 @@ public final class DrillResults {
             all.add(time(DECIDED, measured.decided()));
         }
         measured.accepted().forEach((provider, after) -> all.add(time("accepted by " + provider, Optional.of(after))));
+        if (run.real() || run.drill() instanceof Drill.Live) {
+            all.addAll(ofUsers(run));
+        }
         if (run.real()) {
-            all.add(time(FOLLOWED_99, Convergence.reached(measured.curve(), 99)));
-            all.add(originPeak(measured));
             all.add(time("share given back after the recovery", measured.restored()));
             all.add(new Figure("failed again", measured.relapsed() ? "yes" : "no"));
-        }
-        if (!(run.drill() instanceof Drill.Live live)) {
-            return all;
-        }
-        if (live.leavesCdn()) {
-            all.add(time(FOLLOWED_99, Convergence.reached(measured.curve(), 99)));
-            all.add(share("resolvers with the old answer after two TTLs", measured.lateBp()));
-        }
-        all.add(share("requests at " + live.cdn() + " after two TTLs", measured.leftBp()));
-        all.add(share("requests that moved, by the CDNs' own counts", measured.movedBp()));
-        all.add(originPeak(measured));
-        if (live.leavesCdn()) {
+        } else if (leftCdn(run)) {
             all.add(new Figure(
                     "relapse during the return",
                     measured.relapsed() ? "yes" : measured.restored().isPresent() ? "no" : NOT_MEASURED));
@@ -104,10 +102,43 @@ public final class DrillResults {
         return all;
     }
 
+    /** How users followed a live drill or a real failover. */
+    private static List<Figure> ofUsers(DrillRun run) {
+        DrillMeasurements measured = run.measured();
+        List<Figure> all = new ArrayList<>();
+        if (leftCdn(run)) {
+            all.add(time(FOLLOWED_99, Convergence.reached(measured.curve(), 99)));
+            all.add(share("resolvers with the old answer after two TTLs", measured.lateBp()));
+        }
+        all.add(share("requests at " + run.drill().cdn() + " after two TTLs", measured.leftBp()));
+        all.add(share("requests that moved, by the CDNs' own counts", measured.movedBp()));
+        all.add(originPeak(measured));
+        return all;
+    }
+
+    /** Whether all real users were to leave the CDN. While it has a share, every answer of a resolver fits both plans. */
+    private static boolean leftCdn(DrillRun run) {
+        if (!run.real()) {
+            return run.drill() instanceof Drill.Live live && live.leavesCdn();
+        }
+        boolean onlyReduced = run.measured().applied().isPresent()
+                && run.measured().curve().isEmpty()
+                && run.during().values().stream()
+                        .allMatch(shares -> shares.of(run.drill().cdn()) > 0);
+        return !onlyReduced;
+    }
+
     private static Figure originPeak(DrillMeasurements measured) {
         return new Figure(
                 "peak at the origin",
                 measured.originPeakRps().map(rps -> rps + " requests a second").orElse(NOT_MEASURED));
+    }
+
+    /** Whether the users stayed in an incident in which they should. No time counts then. */
+    private static boolean stayed(DrillRun run) {
+        return run.drill() instanceof Drill.Tabletop
+                && run.measured().applied().isPresent()
+                && run.before().equals(run.during());
     }
 
     private static boolean simulated(Drill drill) {

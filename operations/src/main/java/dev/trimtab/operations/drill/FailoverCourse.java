@@ -71,14 +71,16 @@ public final class FailoverCourse {
     /**
      * A new run.
      *
-     * @param verdict the first one that found the CDN unhealthy
+     * @param verdict the first one that made users leave the CDN
      * @param before the shares of that name until then
+     * @param requestsBp the CDN's part of all requests, by the signals
      */
     public static DrillRun begin(
             SteeredName name,
             CdnId cdn,
             Verdict verdict,
             SortedMap<RegionId, Shares> before,
+            Optional<Integer> requestsBp,
             String configuration,
             Instant now) {
         RealFailover failover = new RealFailover(
@@ -90,7 +92,8 @@ public final class FailoverCourse {
                 List.of(),
                 List.of(),
                 configuration);
-        String reason = cdn + " fails for " + name + " in region " + verdict.region() + ": " + verdict.reason();
+        String reason = cdn + (verdict.state() == Verdict.State.DEGRADED ? " fails partly for " : " fails for ") + name
+                + " in region " + verdict.region() + ": " + verdict.reason();
         Optional<Duration> detected = verdict.votes().stream()
                 .filter(vote -> vote.state() == HealthState.UNHEALTHY)
                 .map(Vote::since)
@@ -107,7 +110,7 @@ public final class FailoverCourse {
                             Optional.ofNullable(before.getOrDefault(verdict.region(), before.get(RegionId.DEFAULT)))
                                     .map(shares -> shares.of(cdn))
                                     .orElse(0),
-                            Optional.empty(),
+                            requestsBp,
                             Optional.empty()));
                 });
     }
@@ -122,8 +125,10 @@ public final class FailoverCourse {
             throw new IllegalArgumentException(known.id() + " is no real failover");
         }
         return known.with(run -> {
-            if (run.stage == Stage.ENDED
-                    || (run.stage == Stage.RESTORING && seen.dns().fails())) {
+            boolean fails = seen.dns().fails()
+                    || seen.waiting().isPresent()
+                    || !seen.moves().isEmpty();
+            if (run.stage == Stage.ENDED || (run.stage == Stage.RESTORING && fails)) {
                 run.outcome = run.outcome.filter(how -> how.by() == By.STOPPED);
                 run.measured = run.measured.with(next -> {
                     next.relapsed = true;
@@ -140,8 +145,8 @@ public final class FailoverCourse {
         });
     }
 
-    /** Ends a run none of whose names is steered with its CDN any more. */
-    public static DrillRun unsteered(DrillRun known, Instant now) {
+    /** Ends a run because the configuration no longer has its CDN as a target of any of its names. */
+    public static DrillRun targetRemoved(DrillRun known, Instant now) {
         return known.with(run -> {
             String sentence = known.drill().cdn() + " is no longer a target of these names, so its users do not return";
             run.outcome = run.outcome.or(() -> Optional.of(new DrillOutcome(By.SUPERSEDED, sentence)));
@@ -220,7 +225,8 @@ public final class FailoverCourse {
     private static void measure(DrillRun.Draft run, FailoverObservation seen, DrillLimits limits, Instant now) {
         Sample sample = seen.dns().sample();
         List<Sample> samples = run.measured.samples();
-        if (samples.isEmpty() || differs(samples.getLast(), sample, run.measured.originPeakRps())) {
+        boolean news = samples.isEmpty() || differs(samples.getLast(), sample, run.measured.originPeakRps());
+        if (news) {
             run.measured = run.measured.with(sample);
         }
         // The slowest name counts.
@@ -231,25 +237,23 @@ public final class FailoverCourse {
             }
             next.applied = next.accepted.values().stream().max(Duration::compareTo);
         });
-        List<Convergence.Point> known = run.measured.curve();
-        List<Convergence.Point> curve = seen.dns().curve();
-        boolean complete = !known.isEmpty() && known.getLast().all();
         if (run.stage != Stage.HOLDING
                 || run.measured.applied().isEmpty()
-                || complete
-                || seen.dns().resolvers() == 0) {
+                || seen.waiting().isPresent()) {
             return;
         }
-        run.measured = run.measured.with(next -> next.curve = curve);
-        Duration since = DrillCourse.between(seen.dns().publishedAt(), now);
-        Optional<Duration> followed = Convergence.reached(curve, 95);
-        if (run.measured.followed().isEmpty() && (followed.isPresent() || since.compareTo(limits.followed()) > 0)) {
-            run.measured = run.measured.with(next -> next.followed = Optional.of(followed.orElse(since)));
-            run.note(
-                    now,
-                    "the resolvers of " + (followed.isPresent() ? "" : "less than ") + "95 % of "
-                            + seen.dns().resolvers() + " vantages answer the new shares after "
-                            + text(followed.orElse(since)));
+        DrillObservation dns = seen.dns();
+        List<Convergence.Point> curve = run.measured.curve();
+        boolean complete = !curve.isEmpty() && curve.getLast().all();
+        if (!seen.reduced() && !complete && dns.resolvers() > 0) {
+            run.measured = run.measured.following(dns, limits.followed(), now, sentence -> run.note(now, sentence));
+        }
+        run.measured = run.measured.afterTwoTtls(dns, now);
+        // A failover has no planned end, so this figure follows the samples while users stay away.
+        if (dns.cachesExpired(now)
+                && sample.requestsBp().isPresent()
+                && (news || run.measured.movedBp().isEmpty())) {
+            run.measured = run.measured.movedUntil(sample);
         }
     }
 
@@ -269,7 +273,13 @@ public final class FailoverCourse {
             run.note(now, late);
         }
         if (run.stage == Stage.DRAINING && seen.waiting().isEmpty() && !seen.settled()) {
-            reach(run, Stage.HOLDING, now, "no provider sends users to " + cdn + " where it fails");
+            reach(
+                    run,
+                    Stage.HOLDING,
+                    now,
+                    seen.reduced()
+                            ? "all providers send fewer users to " + cdn
+                            : "no provider sends users to " + cdn + " where it fails");
         } else if (run.stage != Stage.RESTORING
                 && seen.works()
                 && seen.waiting().isEmpty()) {

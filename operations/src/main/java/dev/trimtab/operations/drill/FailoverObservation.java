@@ -15,12 +15,13 @@ import java.util.SortedSet;
  *
  * @param regions empty for all
  * @param dns what is published for these names, and who answers it
- * @param moves the names that have left the CDN at all providers since the last observation
+ * @param moves the names that have left the CDN, or reduced its share, at all providers since the last observation
  * @param waiting for how long users of a name have been on the failing CDN; empty when none are
- * @param works whether the CDN is known to be usable again
+ * @param reduced whether the CDN keeps a part of its users, because it fails only partly
+ * @param works whether the CDN is known to work again
  * @param settled whether it also has its users again
  * @param exposures those that last now
- * @param approvers who has approved a failover since the last observation
+ * @param approvers who has approved a failover, or made it with a drain, since the last observation
  * @param configuration its digest
  */
 public record FailoverObservation(
@@ -29,6 +30,7 @@ public record FailoverObservation(
         DrillObservation dns,
         List<Move> moves,
         Optional<Duration> waiting,
+        boolean reduced,
         boolean works,
         boolean settled,
         List<Exposure> exposures,

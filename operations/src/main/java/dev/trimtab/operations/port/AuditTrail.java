@@ -3,6 +3,7 @@ package dev.trimtab.operations.port;
 import dev.trimtab.core.port.StoreException;
 import dev.trimtab.operations.audit.AuditEntry;
 import dev.trimtab.operations.audit.AuditLink;
+import dev.trimtab.operations.audit.AuditSelection;
 import java.time.Instant;
 import java.util.List;
 import java.util.SortedMap;
@@ -35,6 +36,13 @@ public interface AuditTrail {
      * @throws StoreException when the entry was not stored, or when the result is unknown
      */
     void anchor(long fence, Instant now);
+
+    /**
+     * The oldest entries of a selection, the oldest first.
+     *
+     * @throws StoreException when the store cannot be read
+     */
+    List<AuditLink> select(AuditSelection selection, int most);
 
     /** Every chain, complete and in order. */
     SortedMap<String, List<AuditLink>> chains();

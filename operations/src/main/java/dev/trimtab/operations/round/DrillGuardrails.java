@@ -103,10 +103,11 @@ final class DrillGuardrails {
         Reading ratio = names.round().signals().of(cdn).errorRatio();
         int limit = limits.errorRatioBp()
                 .orElse(names.round().spec().cdn(cdn).signals().maxErrorBp());
-        if (ratio instanceof Reading.Known(double value) && Math.round(value * Shares.WHOLE) > limit) {
-            broken.add(Shares.percent((int) Math.round(value * Shares.WHOLE)) + " of the requests at " + cdn
-                    + " fail, limit " + Shares.percent(limit));
-        }
+        names.round()
+                .signals()
+                .tooManyErrorsBp(cdn, limit)
+                .ifPresent(bp -> broken.add(
+                        Shares.percent(bp) + " of the requests at " + cdn + " fail, limit " + Shares.percent(limit)));
         // A CDN that had no requests has no error ratio, until users have arrived and were counted.
         boolean counted = run.before().values().stream().anyMatch(shares -> shares.of(cdn) > 0)
                 || (run.stage() == DrillRun.Stage.HOLDING

@@ -137,9 +137,7 @@ record DrillNames(RoundView round, Drill.Live drill, List<NameView> names) {
                         .mapToInt(region -> region.getValue().of(drill.cdn()))
                         .average()
                         .orElse(0)),
-                // Empty for an origin: its requests include the cache misses of the edges.
-                round.signals()
-                        .requestShareBp(drill.cdn(), targets(CdnKind.EDGE).toList()),
+                requestsBp(round, drill.cdn(), names),
                 targets(CdnKind.ORIGIN)
                         .flatMap(origin -> round.signals().of(origin).requests() instanceof Reading.Known(double rps)
                                 ? Stream.of(Math.round(rps))
@@ -147,8 +145,21 @@ record DrillNames(RoundView round, Drill.Live drill, List<NameView> names) {
                         .reduce(Long::sum));
     }
 
+    /**
+     * A CDN's part of the requests to all edges of some names. Empty for an origin: its requests include the cache misses of
+     * the edges.
+     */
+    static Optional<Integer> requestsBp(RoundView round, CdnId cdn, List<NameView> names) {
+        return round.signals()
+                .requestShareBp(cdn, targets(round, names, CdnKind.EDGE).toList());
+    }
+
     /** The targets of one kind, each once. */
     Stream<CdnId> targets(CdnKind kind) {
+        return targets(round, names, kind);
+    }
+
+    private static Stream<CdnId> targets(RoundView round, List<NameView> names, CdnKind kind) {
         return names.stream()
                 .flatMap(name -> name.spec().targets().stream())
                 .map(TargetSpec::cdn)

@@ -305,14 +305,10 @@ public record DrillPreflight(
             }
             List<Intervention> pins = new ArrayList<>();
             published(seen).forEach((region, before) -> {
-                TreeMap<CdnId, Long> others = new TreeMap<>();
-                before.bp().forEach((cdn, bp) -> others.put(cdn, (long) bp));
-                others.remove(drill.cdn());
-                if (drill.covers(region) && !others.isEmpty()) {
-                    SortedMap<CdnId, Integer> shares = Shares.apportion(Shares.WHOLE - drill.shareBp(), others);
-                    shares.put(drill.cdn(), drill.shareBp());
-                    pins.add(new Intervention.Pin(
-                            "preflight-" + region, name, Optional.of(region), new Shares(shares), claim));
+                if (drill.covers(region)) {
+                    before.with(drill.cdn(), drill.shareBp())
+                            .ifPresent(shares -> pins.add(new Intervention.Pin(
+                                    "preflight-" + region, name, Optional.of(region), shares, claim)));
                 }
             });
             return pins;

@@ -32,6 +32,9 @@ final class DrillRunner {
     /** Pause between checks of the other names for failures. */
     private static final Duration OTHERS_EVERY = Duration.ofSeconds(1);
 
+    /** A drill with more names is advanced only every {@link #OTHERS_EVERY}, because each look costs time for each name. */
+    private static final int FEW_NAMES = 100;
+
     private final Supplier<List<Intervention>> interventions;
     private final DrillStore drills;
     private final EventSink events;
@@ -44,6 +47,8 @@ final class DrillRunner {
     private record Holder(String run, Optional<Long> fence) {}
 
     private Instant othersAt = Instant.EPOCH;
+    /** The drills with many names that were advanced a moment ago, and when. */
+    private final Map<String, Instant> advancedAt = new HashMap<>();
 
     DrillRunner(Supplier<List<Intervention>> interventions, DrillStore drills, EventSink events) {
         this.interventions = interventions;
@@ -76,6 +81,9 @@ final class DrillRunner {
                 store(stored, stored.end(how.by(), how.because(), end.since()), round.at());
                 continue;
             }
+            if (stored.drill().names().size() > FEW_NAMES && !manyNamesDue(stored, round.at())) {
+                continue;
+            }
             DrillRun next = stored.drill() instanceof Drill.Live drill && stored.running()
                     ? next(stored, DrillNames.of(round, drill))
                     : waiting(stored, round.at());
@@ -83,6 +91,11 @@ final class DrillRunner {
                 store(stored, next, round.at());
             }
         }
+    }
+
+    private boolean manyNamesDue(DrillRun run, Instant now) {
+        advancedAt.values().removeIf(at -> now.isBefore(at) || !now.isBefore(at.plus(OTHERS_EVERY)));
+        return advancedAt.putIfAbsent(run.id(), now) == null;
     }
 
     private DrillRun waiting(DrillRun run, Instant now) {

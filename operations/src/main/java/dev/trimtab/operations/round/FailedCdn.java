@@ -2,11 +2,13 @@ package dev.trimtab.operations.round;
 
 import dev.trimtab.core.health.Verdict;
 import dev.trimtab.core.intervention.Intervention;
+import dev.trimtab.core.intervention.Interventions;
 import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.ProviderId;
 import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.name.Shares;
 import dev.trimtab.core.name.SteeredName;
+import dev.trimtab.core.plan.Move;
 import dev.trimtab.core.plan.Plan;
 import dev.trimtab.core.plan.TargetState;
 import dev.trimtab.core.records.Publication;
@@ -35,6 +37,9 @@ import java.util.TreeSet;
 
 /** One failure of a CDN: its run, and the names that it has hit. Used by one thread at a time. */
 final class FailedCdn {
+    /** Begins the id of each drill, which its drain has too. */
+    private static final String DRILL_ID_PREFIX = "drill-";
+
     private final CdnId cdn;
     private final Map<SteeredName, Hit> hits = new LinkedHashMap<>();
     private final SortedSet<String> approvers = new TreeSet<>();
@@ -45,6 +50,9 @@ final class FailedCdn {
         final SortedSet<RegionId> regions = new TreeSet<>();
         /** Since when its users have been on the failing CDN; empty when they have left it at all providers. */
         Optional<Instant> waiting = Optional.empty();
+
+        /** For how long the CDN had failed partly when the wait began. That time counts for no objective. */
+        Duration tolerated = Duration.ZERO;
 
         Hit(SortedMap<RegionId, Shares> before) {
             this.before = before;
@@ -68,7 +76,9 @@ final class FailedCdn {
             boolean listed = run.drill().names().contains(name.spec().name());
             for (RegionId region : name.regions()) {
                 TargetState state = name.targetStates().of(region, failed.cdn).state();
-                boolean left = state instanceof TargetState.Out || state instanceof TargetState.Returning;
+                boolean left = state instanceof TargetState.Out
+                        || state instanceof TargetState.Eased
+                        || state instanceof TargetState.Returning;
                 if ((left || listed) && run.drill().covers(region)) {
                     failed.hits
                             .computeIfAbsent(
@@ -86,14 +96,49 @@ final class FailedCdn {
         return failed;
     }
 
-    /** Whether an unhealthy verdict concerns users: the CDN has some, or would have some if it had not failed. */
-    static boolean concernsUsers(NameView name, RegionId region, CdnId cdn) {
-        return name.spec().steered()
-                && name.publication().isPresent()
-                && name.decision().disposition() != Decision.Disposition.RECORD_ONLY
-                && (hadUsers(name, region, cdn)
-                        || (name.targetStates().of(region, cdn).state() instanceof TargetState.Out
-                                && weight(name, region, cdn) > 0));
+    /**
+     * Whether a verdict is a failure that concerns users. Those of an unhealthy CDN are concerned if Trimtab may move them. Those
+     * of a degraded one are concerned when Trimtab or an operator's drain moves some.
+     */
+    static boolean concernsUsers(NameView name, Verdict verdict) {
+        boolean unhealthy = verdict.state() == Verdict.State.UNHEALTHY;
+        if ((!unhealthy && verdict.state() != Verdict.State.DEGRADED)
+                || !name.spec().steered()
+                || name.publication().isEmpty()
+                || name.decision().disposition() == Decision.Disposition.RECORD_ONLY) {
+            return false;
+        }
+        RegionId region = verdict.region();
+        CdnId cdn = verdict.target().cdn();
+        TargetState state = name.targetStates().of(region, cdn).state();
+        boolean left = unhealthy ? state instanceof TargetState.Out : state instanceof TargetState.Eased;
+        return waits(name, verdict) || (left && weight(name, region, cdn) > 0);
+    }
+
+    /** Whether the CDN had users in this round who should leave it. */
+    private static boolean waits(NameView name, Verdict verdict) {
+        CdnId cdn = verdict.target().cdn();
+        return verdict.state() == Verdict.State.UNHEALTHY
+                ? hadUsers(name, verdict.region(), cdn)
+                : leaving(name, verdict.region(), cdn);
+    }
+
+    /** Whether the decision takes users from the CDN because of a failure or an operator's drain. */
+    private static boolean leaving(NameView name, RegionId region, CdnId cdn) {
+        Decision decision = name.decision();
+        return decision.current().isPresent()
+                && decision.wanted().isPresent()
+                && decision.wanted().get().in(region).of(cdn)
+                        < decision.current().get().in(region).of(cdn)
+                && (decision.move() == Move.ESCAPE || drain(name, region, cdn).isPresent());
+    }
+
+    /** The operator's drain that the decision carries out. A drill has its own report. */
+    private static Optional<Intervention.Drain> drain(NameView name, RegionId region, CdnId cdn) {
+        return new Interventions(name.interventions())
+                .drainOf(name.spec().name(), region, cdn)
+                .filter(drain ->
+                        name.decision().move() == Move.OPERATOR && !drain.id().startsWith(DRILL_ID_PREFIX));
     }
 
     private static boolean hadUsers(NameView name, RegionId region, CdnId cdn) {
@@ -133,12 +178,22 @@ final class FailedCdn {
         return run;
     }
 
-    /** Notes an unhealthy verdict that {@link #concernsUsers}. */
-    void hit(NameView name, RegionId region, Instant now) {
-        Hit hit = hits.computeIfAbsent(name.spec().name(), first -> new Hit(before(name, region, cdn)));
+    /** Notes a verdict that {@link #concernsUsers}. */
+    void hit(NameView name, Verdict verdict, Instant now) {
+        RegionId region = verdict.region();
+        boolean first = !hits.containsKey(name.spec().name());
+        Hit hit = hits.computeIfAbsent(name.spec().name(), absent -> new Hit(before(name, region, cdn)));
         hit.regions.add(region);
-        if (hit.waiting.isEmpty() && hadUsers(name, region, cdn)) {
-            hit.waiting = Optional.of(now);
+        if (!waits(name, verdict)) {
+            return;
+        }
+        Optional<Intervention.Drain> drain = drain(name, region, cdn);
+        drain.ifPresent(by -> approvers.add(by.claim().actor()));
+        if (hit.waiting.isEmpty()) {
+            boolean unhealthy = verdict.state() == Verdict.State.UNHEALTHY;
+            // In mode observe, the drain is the first news of a failure that users have had since the verdict.
+            hit.waiting = Optional.of(first && unhealthy && drain.isPresent() ? verdict.since() : now);
+            hit.tolerated = first && !unhealthy ? between(verdict.since(), now) : Duration.ZERO;
         }
     }
 
@@ -161,7 +216,7 @@ final class FailedCdn {
                 || (!names.isEmpty()
                         && names.values().stream()
                                 .allMatch(name -> name.spec().target(cdn).isEmpty()))) {
-            run = FailoverCourse.unsteered(run, round.at());
+            run = FailoverCourse.targetRemoved(run, round.at());
         } else if (!names.isEmpty()) {
             Optional<Publication> first =
                     Optional.ofNullable(names.get(run.drill().name())).flatMap(NameView::publication);
@@ -204,6 +259,7 @@ final class FailedCdn {
                         .flatMap(name -> hitOf(name).waiting.stream())
                         .min(Instant::compareTo)
                         .map(since -> between(since, round.at())),
+                names.stream().anyMatch(this::reduced),
                 settled || (!dns.fails() && names.stream().allMatch(this::works)),
                 settled,
                 settled ? List.of() : exposures(round, names, dns.publishedAt()),
@@ -212,16 +268,21 @@ final class FailedCdn {
                 round.spec().digest());
     }
 
-    /** Ends the wait of a name's users when they have left the CDN at all providers, or when it works again. */
+    /** Ends the wait of a name's users when all providers have moved them, or when it works again. */
     private Optional<FailoverObservation.Move> moved(NameView name, Hit hit) {
         Publication published = name.publication().orElseThrow();
         Plan plan = published.plan();
         if (hit.waiting.isEmpty()
-                || hit.regions.stream().anyMatch(region -> plan.in(region).of(cdn) > 0 && !usable(name, region))) {
+                || hit.regions.stream()
+                        .anyMatch(region -> plan.in(region).of(cdn) > 0
+                                && (!usable(name, region)
+                                        || (leaving(name, region, cdn)
+                                                && !name.decision().writes())))) {
             return Optional.empty();
         }
         Instant since = hit.waiting.get();
-        if (hit.regions.stream().allMatch(region -> plan.in(region).of(cdn) > 0)) {
+        if (!reduced(name)
+                && hit.regions.stream().allMatch(region -> plan.in(region).of(cdn) > 0)) {
             hit.waiting = Optional.empty();
             return Optional.empty();
         }
@@ -232,19 +293,30 @@ final class FailedCdn {
         hit.waiting = Optional.empty();
         SortedMap<ProviderId, Duration> accepted = new TreeMap<>();
         name.syncStatuses().forEach((provider, status) -> accepted.put(provider, between(since, status.acceptedAt())));
-        return Optional.of(new FailoverObservation.Move(between(since, published.at()), accepted));
+        return Optional.of(new FailoverObservation.Move(hit.tolerated.plus(between(since, published.at())), accepted));
     }
 
-    private boolean usable(NameView name, RegionId region) {
+    private Verdict.State state(NameView name, RegionId region) {
         return Optional.ofNullable(name.verdicts().get(region))
                 .map(byCdn -> byCdn.get(cdn))
                 .map(Verdict::state)
-                .filter(Verdict.State::usable)
-                .isPresent();
+                .orElse(Verdict.State.UNKNOWN);
+    }
+
+    private boolean usable(NameView name, RegionId region) {
+        return state(name, region).usable();
     }
 
     private boolean works(NameView name) {
-        return hitOf(name).regions.stream().filter(name.regions()::contains).allMatch(region -> usable(name, region));
+        return hitOf(name).regions.stream()
+                .filter(name.regions()::contains)
+                .allMatch(region -> state(name, region) == Verdict.State.HEALTHY);
+    }
+
+    /** Whether the CDN has lost a part of the users, and keeps the others. */
+    private boolean reduced(NameView name) {
+        return hitOf(name).regions.stream()
+                .anyMatch(region -> name.targetStates().of(region, cdn).state() instanceof TargetState.Eased);
     }
 
     private boolean settled(NameView name) {

@@ -107,9 +107,9 @@ public final class FailoverRecorder {
         for (NameView name : round.processed()) {
             name.verdicts()
                     .forEach((region, byCdn) -> byCdn.forEach((cdn, verdict) -> {
-                        if (verdict.state() == Verdict.State.UNHEALTHY && FailedCdn.concernsUsers(name, region, cdn)) {
+                        if (FailedCdn.concernsUsers(name, verdict)) {
                             failed.computeIfAbsent(cdn, first -> begin(round, name, region, cdn, verdict))
-                                    .hit(name, region, now);
+                                    .hit(name, verdict, now);
                         }
                     }));
         }
@@ -149,6 +149,7 @@ public final class FailoverRecorder {
                         cdn,
                         verdict,
                         FailedCdn.before(name, region, cdn),
+                        DrillNames.requestsBp(round, cdn, List.of(name)),
                         round.spec().digest(),
                         round.at())));
     }

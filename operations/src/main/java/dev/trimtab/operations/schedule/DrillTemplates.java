@@ -12,6 +12,7 @@ import dev.trimtab.operations.drill.DrillApproval;
 import dev.trimtab.operations.drill.DrillLimits;
 import dev.trimtab.operations.drill.DrillRun;
 import dev.trimtab.operations.round.DrillPreflight;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -59,51 +60,78 @@ public final class DrillTemplates {
                 .orElseGet(() -> DrillPreflight.namesOn(round, template.cdn(), template.regions()));
     }
 
-    /** @param wanted from {@link #names}. If they are too few or too many, the drill serves only for a skipped run */
+    /** @param wanted from {@link #names}. If there are none, the drill serves only for a skipped run */
     static Drill drill(DrillTemplate template, List<SteeredName> wanted, RoundView round, Instant now) {
-        CdnId cdn = template.cdn();
-        SortedSet<RegionId> regions = template.regions();
-        List<SteeredName> names = (wanted.isEmpty()
-                        ? round.spec().names().values().stream()
-                                .filter(name -> name.target(cdn).isPresent())
-                                .map(NameSpec::name)
-                        : wanted.stream())
-                .limit(Drill.FullFailover.NAMES_MAX)
-                .toList();
+        List<SteeredName> names = wanted.isEmpty()
+                ? round.spec().names().values().stream()
+                        .filter(name -> name.target(template.cdn()).isPresent())
+                        .map(NameSpec::name)
+                        .toList()
+                : wanted;
+        Drill.Kind kind = Drill.Kind.named(template.kind()).orElseThrow();
+        return drill(kind, template.action(), names, template.cdn(), template.regions(), round, now);
+    }
+
+    /**
+     * The drill of a template or of a request.
+     *
+     * @param names one, unless it is a full failover
+     */
+    public static Drill drill(
+            Drill.Kind kind,
+            DrillTemplate.Action action,
+            List<SteeredName> names,
+            CdnId cdn,
+            SortedSet<RegionId> regions,
+            RoundView round,
+            Instant now) {
         SteeredName name = names.getFirst();
-        return switch (template.action()) {
+        return switch (action) {
             case DrillTemplate.ReplayIncident replay -> new Drill.Tabletop(name, cdn, regions, replay.incident());
             case DrillTemplate.AwaitCheckIn call -> new Drill.Access(name, cdn, regions, call.person(), call.within());
             case DrillTemplate.InjectFault fault -> new Drill.Shadow(name, cdn, regions, fault.fault(), fault.lasts());
             case DrillTemplate.MoveTestRecord test -> new Drill.CanaryRecord(name, cdn, regions);
-            case DrillTemplate.MoveUsers move ->
-                switch (Drill.Kind.named(template.kind()).orElseThrow()) {
-                    case LIVE_DRAIN -> new Drill.LiveDrain(name, cdn, regions, move.ramp(), move.hold(), move.max());
-                    case FULL_FAILOVER ->
-                        new Drill.FullFailover(names, cdn, regions, move.ramp(), move.hold(), move.max());
-                    case STANDBY_WARM ->
-                        new Drill.StandbyWarm(
-                                name, cdn, regions, move.shareBp().orElseThrow(), move.ramp(), move.hold(), move.max());
+            case DrillTemplate.MoveUsers move -> {
+                Duration ramp = move.times().ramp();
+                Duration hold = move.times().hold();
+                yield switch (kind) {
+                    case LIVE_DRAIN -> new Drill.LiveDrain(name, cdn, regions, ramp, hold, move.max());
+                    case FULL_FAILOVER -> new Drill.FullFailover(names, cdn, regions, ramp, hold, move.max());
+                    case STANDBY_WARM -> {
+                        int bp = move.shareBp().orElse(Drill.StandbyWarm.SHARE_MIN_BP);
+                        yield new Drill.StandbyWarm(name, cdn, regions, bp, ramp, hold, move.max());
+                    }
                     case ORIGIN_ONLY -> {
                         int bp = move.shareBp()
                                 .orElseGet(() -> DrillPreflight.originShareBp(round, name, cdn, regions, now));
-                        yield new Drill.OriginOnly(name, cdn, regions, bp, move.ramp(), move.hold(), move.max());
+                        yield new Drill.OriginOnly(name, cdn, regions, bp, ramp, hold, move.max());
                     }
-                    default -> throw new IllegalStateException("kind " + template.kind() + " moves no users");
+                    default -> throw new IllegalStateException("kind " + kind.word() + " moves no users");
                 };
+            }
         };
     }
 
-    static DrillLimits limits(DrillTemplate template) {
-        DrillTemplate.Objectives given = template.objectives();
+    /** Why a full failover cannot start when {@link DrillPreflight#namesOn} finds none. */
+    public static String withoutNames(CdnId cdn) {
+        return "no steered name has users on " + cdn;
+    }
+
+    /** The limits of a template or of a request. */
+    public static DrillLimits limits(DrillTemplate.Objectives given, Optional<DrillLimits.Guardrails> guardrails) {
         return new DrillLimits(
                 given.apply().orElse(DrillLimits.USUAL.applied()),
                 given.propagate().orElse(DrillLimits.USUAL.followed()),
                 given.restore().orElse(DrillLimits.USUAL.restored()),
                 given.detect(),
                 given.decide(),
-                template.action() instanceof DrillTemplate.MoveUsers move
-                        ? Optional.of(new DrillLimits.Guardrails(move.errorRatioBp(), move.latency(), move.originRps()))
-                        : Optional.empty());
+                guardrails);
+    }
+
+    /** Empty for a drill that moves no users. */
+    public static Optional<DrillLimits.Guardrails> guardrails(DrillTemplate.Action action) {
+        return action instanceof DrillTemplate.MoveUsers move
+                ? Optional.of(new DrillLimits.Guardrails(move.errorRatioBp(), move.latency(), move.originRps()))
+                : Optional.empty();
     }
 }

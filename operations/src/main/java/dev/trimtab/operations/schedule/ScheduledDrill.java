@@ -20,11 +20,12 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** Decides what a schedule asks for now. */
 public final class ScheduledDrill {
-    /** Longer than a restart or a change of leaders takes. Later, nobody expects the drill any more. */
+    /** Longer than a restart or a change of leaders takes. A later start would surprise operators. */
     static final Duration LATE_MAX = Duration.ofMinutes(5);
 
     /** Runs start a moment after their time, which must not make a gap of 7d skip every second weekly run. */
@@ -92,7 +93,7 @@ public final class ScheduledDrill {
         DrillRun run = DrillRun.accepted(
                 id,
                 drill,
-                DrillTemplates.limits(template),
+                DrillTemplates.limits(template.objectives(), DrillTemplates.guardrails(template.action())),
                 actor,
                 "due at " + schedule.local(due.at()),
                 new TreeMap<>(),
@@ -108,9 +109,8 @@ public final class ScheduledDrill {
         List<String> reasons = new ArrayList<>();
         schedule.obstacle(now, lasts).ifPresent(reasons::add);
         tooSoon(schedule, drill, runs, now).ifPresent(reasons::add);
-        if (!names.equals(drill.names())) {
-            reasons.add(names.size() + " names have users on " + drill.cdn() + ", and a full failover takes 1 to "
-                    + Drill.FullFailover.NAMES_MAX);
+        if (names.isEmpty()) {
+            reasons.add(DrillTemplates.withoutNames(drill.cdn()));
         }
         if (!reasons.isEmpty()) {
             return Optional.of(skipped(run, String.join("; ", reasons)));
@@ -122,12 +122,13 @@ public final class ScheduledDrill {
 
     private static Optional<String> tooSoon(DrillSchedule schedule, Drill drill, List<DrillRun> runs, Instant now) {
         Instant since = now.minus(schedule.minGap()).plus(GAP_TOLERANCE);
+        Set<SteeredName> names = Set.copyOf(drill.names());
         return runs.stream()
                 .filter(run -> schedule.minGap().isPositive()
                         && run.drill().kind() == drill.kind()
                         && DrillCoverage.started(run))
                 .filter(run -> run.requestedAt().isAfter(since))
-                .filter(run -> !Collections.disjoint(run.drill().names(), drill.names()))
+                .filter(run -> run.drill().names().stream().anyMatch(names::contains))
                 .max(Comparator.comparing(DrillRun::requestedAt))
                 .map(run -> "drill run " + run.id() + " started "
                         + DrillResults.text(Duration.between(run.requestedAt(), now)) + " ago, and minGap is "

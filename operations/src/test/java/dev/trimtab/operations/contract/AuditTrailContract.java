@@ -4,10 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimtab.operations.audit.AuditEntry;
 import dev.trimtab.operations.audit.AuditLink;
+import dev.trimtab.operations.audit.AuditSelection;
 import dev.trimtab.operations.port.AuditTrail;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
@@ -31,6 +34,27 @@ public abstract class AuditTrailContract {
         assertThat(trail("b").chains()).containsOnlyKeys("a", "b");
         assertThat(trail("a").chains().get("a")).extracting(AuditLink::entry).containsExactly(entry("1"), entry("2"));
         assertThat(AuditLink.flaws(trail("a").chains())).isEmpty();
+    }
+
+    @Test
+    void a_selection_has_the_entries_on_its_subjects_and_those_of_its_period() {
+        trail("b").append(new AuditEntry("earlier", NOW.minusSeconds(9), "ops", "drain.start", "drain-1", ""));
+        trail("a").append(new AuditEntry("too early", NOW.minusSeconds(1), "ops", "name.approve", "www.", ""));
+        trail("a").append(new AuditEntry("named", NOW, "ops", "name.approve", "www.", ""));
+        trail("a").append(new AuditEntry("other name", NOW, "ops", "name.approve", "shop.", ""));
+        trail("a").append(new AuditEntry("unrelated", NOW, "ops", "access.denied", "POST /v1/drains", ""));
+        trail("a").append(new AuditEntry("config", NOW.plusSeconds(5), "ops", "config.apply", "7", ""));
+        trail("a").append(new AuditEntry("too late", NOW.plusSeconds(6), "ops", "config.apply", "8", ""));
+        AuditSelection selection = new AuditSelection(
+                Set.of("drain-1"),
+                Optional.of(new AuditSelection.Period(NOW, Optional.of(NOW.plusSeconds(5)), Set.of("www."))));
+
+        assertThat(trail("a").select(selection, 9))
+                .extracting(link -> link.entry().id())
+                .containsExactly("earlier", "named", "config");
+        assertThat(trail("a").select(selection, 2)).hasSize(2);
+        assertThat(trail("a").select(new AuditSelection(Set.of("drain-1"), Optional.empty()), 9))
+                .hasSize(1);
     }
 
     @Test

@@ -1,10 +1,13 @@
 package dev.trimtab.operations.fake;
 
+import dev.trimtab.core.port.StoreException;
 import dev.trimtab.operations.audit.AuditEntry;
 import dev.trimtab.operations.audit.AuditLink;
+import dev.trimtab.operations.audit.AuditSelection;
 import dev.trimtab.operations.port.AuditTrail;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -13,6 +16,13 @@ import java.util.TreeMap;
 /** The audit chains of all controllers in memory. */
 public final class MemoryAudit {
     private final TreeMap<String, List<AuditLink>> chains = new TreeMap<>();
+
+    private volatile boolean unreadable;
+
+    /** From now on, a selection fails as in an outage of the store. */
+    public void becomeUnreadable() {
+        unreadable = true;
+    }
 
     /** The trail of one controller. */
     public AuditTrail of(String controller) {
@@ -51,6 +61,19 @@ public final class MemoryAudit {
             copy().forEach((other, chain) -> heads.put(other, chain.getLast().head()));
             heads.remove(controller);
             add(controller, new AuditEntry("leadership-" + fence, now, "trimtab", "leadership.gained", "", ""), heads);
+        }
+
+        @Override
+        public List<AuditLink> select(AuditSelection selection, int most) {
+            if (unreadable) {
+                throw StoreException.refused("the disk is gone", new IllegalStateException("as the test says"));
+            }
+            return copy().values().stream()
+                    .flatMap(List::stream)
+                    .filter(link -> selection.contains(link.entry()))
+                    .sorted(Comparator.comparing(link -> link.entry().at()))
+                    .limit(most)
+                    .toList();
         }
 
         @Override

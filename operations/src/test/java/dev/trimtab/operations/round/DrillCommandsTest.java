@@ -54,7 +54,7 @@ class DrillCommandsTest {
         pause();
         drilled.until(Stage.ENDED);
 
-        assertThat(drilled.ending()).isEqualTo("ABORTED: nobody resumed the drill within 5 min");
+        assertThat(drilled.ending()).isEqualTo("ABORTED: the pause reached its limit of 5 min");
         assertThat(world.published().of(A)).isEqualTo(5_000);
     }
 
@@ -65,7 +65,7 @@ class DrillCommandsTest {
         pause();
         drilled.until(Stage.RESTORING);
 
-        assertThat(drilled.ending()).startsWith("ABORTED: nobody resumed the drill within 1 min");
+        assertThat(drilled.ending()).startsWith("ABORTED: the pause reached its limit of 1 min");
     }
 
     @Test

@@ -56,6 +56,19 @@ class DrillKindsTest {
     }
 
     @Test
+    void a_real_failure_ends_a_full_failover_of_many_names_within_seconds() {
+        List<SteeredName> names = drilled.names(101);
+        drilled.start(new Drill.FullFailover(names, A, EVERYWHERE, Duration.ZERO, HOLD, MAX));
+        drilled.until(Stage.HOLDING);
+
+        world.fail(B, FailureClass.STATUS);
+        world.run(Duration.ofSeconds(10));
+
+        assertThat(drilled.ending()).startsWith("SUPERSEDED");
+        assertThat(names).allMatch(name -> drilled.shares(name).of(B) == 0);
+    }
+
+    @Test
     void an_origin_gets_as_many_users_as_it_can_take_and_no_more() {
         int most = DrillPreflight.originShareBp(drilled.round(), WWW, ORIGIN, EVERYWHERE, world.now);
         assertThat(most).as("20 % less the headroom").isEqualTo(1_800);
@@ -107,7 +120,7 @@ class DrillKindsTest {
     }
 
     @Test
-    void an_access_drill_fails_when_nobody_checks_in() {
+    void an_access_drill_fails_without_a_check_in() {
         startAccess();
         drilled.until(Stage.ENDED);
 

@@ -8,15 +8,25 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.trimtab.builder.Specs;
 import dev.trimtab.core.control.CourseSpecs;
 import dev.trimtab.core.control.World;
+import dev.trimtab.core.health.Verdict;
 import dev.trimtab.core.intervention.Intervention;
+import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.SteeredName;
+import dev.trimtab.core.observe.CdnReadings;
+import dev.trimtab.core.observe.LoadSignals;
+import dev.trimtab.core.observe.Outcome;
+import dev.trimtab.core.observe.Reading;
 import dev.trimtab.core.spec.Automation;
+import dev.trimtab.core.spec.DetectSpec;
 import dev.trimtab.core.spec.FailureClass;
 import dev.trimtab.core.spec.NameSpec;
+import dev.trimtab.core.status.NameView;
 import dev.trimtab.operations.drill.Drill;
 import dev.trimtab.operations.drill.DrillCommands;
 import dev.trimtab.operations.drill.DrillFinding;
 import dev.trimtab.operations.drill.DrillFindings;
+import dev.trimtab.operations.drill.DrillResults;
+import dev.trimtab.operations.drill.DrillResults.Figure;
 import dev.trimtab.operations.drill.DrillRun;
 import dev.trimtab.operations.drill.DrillRun.Stage;
 import dev.trimtab.operations.fake.MemoryDrills;
@@ -35,7 +45,10 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** What the leader records of real failovers. */
 class FailoverRecorderTest {
@@ -117,6 +130,125 @@ class FailoverRecorderTest {
     }
 
     @Test
+    void a_failover_measures_who_has_moved_as_a_drill_does() {
+        List.of("ams", "fra", "iad").forEach(vantage -> world.resolved.put(vantage, A));
+        requests(500, 500);
+        world.fail(A, FailureClass.STATUS);
+        world.run(Duration.ofSeconds(5));
+        List.of("ams", "fra").forEach(vantage -> world.resolved.put(vantage, B));
+        requests(200, 800);
+        world.run(Duration.ofSeconds(30));
+        requests(50, 950);
+        world.run(Duration.ofSeconds(10));
+
+        assertThat(DrillResults.figures(run()))
+                .contains(
+                        new Figure("resolvers with the old answer after two TTLs", "33.34 %"),
+                        new Figure("requests at edge-a after two TTLs", "20 %"),
+                        new Figure("requests that moved, by the CDNs' own counts", "45 %"));
+    }
+
+    private void requests(double atA, double atB) {
+        TreeMap<CdnId, CdnReadings> readings = new TreeMap<>();
+        Map.of(A, atA, B, atB)
+                .forEach((cdn, rps) -> readings.put(
+                        cdn,
+                        new CdnReadings(
+                                new Reading.Known(rps),
+                                Reading.NOT_CONFIGURED,
+                                Reading.NOT_CONFIGURED,
+                                Reading.NOT_CONFIGURED)));
+        world.signals = new LoadSignals(1, new TreeMap<>(), new TreeMap<>(), new TreeMap<>(), readings);
+    }
+
+    @Test
+    void a_partial_move_from_a_cdn_that_fails_partly_is_recorded() {
+        List.of("ams", "fra", "iad").forEach(vantage -> world.resolved.put(vantage, A));
+        // With fall 2, a failed probe and its confirmation would be an outage for that vantage.
+        DetectSpec patient = new DetectSpec(Duration.ofSeconds(1), Duration.ofSeconds(1), 3, 3, Duration.ofMinutes(5));
+        world.configure(new TreeMap<>(
+                Map.of(WWW, Specs.from(world.view().spec()).detect(patient).build())));
+        failPartly(Duration.ofMinutes(3));
+
+        assertThat(world.published().of(A)).isBetween(1, 4_999);
+        assertThat(run().reason()).contains("fails partly");
+        assertThat(run().stage()).isEqualTo(Stage.HOLDING);
+        assertThat(run().timeline().toString()).contains("fewer users").doesNotContain("no longer fails", "resolvers");
+        assertThat(failover().exposures()).hasSize(1);
+        assertThat(DrillResults.figures(run()))
+                .contains(new Figure("requests that moved, by the CDNs' own counts", "not measured"));
+
+        repairEdge();
+
+        assertThat(world.published().of(A)).isEqualTo(5_000);
+        assertThat(run().verdict()).contains(DrillRun.Verdict.PASSED);
+    }
+
+    /** Each vantage sees every fifth probe fail, in turn. */
+    private void failPartly(Duration time) {
+        List<String> vantages = List.of("ams", "fra", "iad");
+        for (int second = 0; second < time.toSeconds(); second++) {
+            if (second % 5 < vantages.size()) {
+                world.seenOnlyBy.put(vantages.get(second % 5) + " " + A, new Outcome.Fail(FailureClass.STATUS));
+            }
+            world.run(Duration.ofSeconds(1));
+            world.seenOnlyBy.clear();
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"OBSERVE", "RECOMMEND"})
+    void an_operators_drain_of_a_failing_cdn_is_a_failover_that_counts_from_the_verdict(Automation mode) {
+        world.configure(mode);
+        world.with(Specs.edge(B).knownGaps("no WAF"));
+        breakEdge();
+        List.of("ams", "fra", "iad").forEach(vantage -> world.resolved.put(vantage, B));
+        Intervention drain = drain();
+        world.run(Duration.ofSeconds(10));
+
+        assertThat(run().stage()).isEqualTo(Stage.HOLDING);
+        assertThat(run().measured().applied().orElseThrow()).isGreaterThan(Duration.ofSeconds(15));
+        assertThat(failover().approvedBy()).containsExactly("anna");
+        assertThat(failover().exposures()).hasSize(1);
+        assertThat(failover().inForce(world.interventions().get(), world.now)).containsExactly(drain);
+
+        world.interventions().end(drain.id(), world.now);
+        world.configure(Automation.AUTO);
+        repairEdge();
+        assertThat(run().verdict()).contains(DrillRun.Verdict.PASSED);
+    }
+
+    @Test
+    void a_drain_is_a_failover_only_when_the_cdn_fails_at_least_partly() {
+        Intervention maintenance = drain();
+        world.run(Duration.ofSeconds(20));
+        world.interventions().end(maintenance.id(), world.now);
+        world.run(Duration.ofMinutes(5));
+        world.configure(Automation.OBSERVE);
+        world.degrade(A, FailureClass.LATENCY);
+        world.run(Duration.ofSeconds(30));
+        assertThat(world.view().states(A)).containsExactly(Verdict.State.DEGRADED);
+        assertThat(drills.all()).isEmpty();
+
+        drain();
+        world.run(Duration.ofSeconds(10));
+
+        assertThat(run().stage()).isEqualTo(Stage.HOLDING);
+        assertThat(failover().approvedBy()).containsExactly("anna");
+    }
+
+    private Intervention drain() {
+        Intervention drain = new Intervention.Drain(
+                "drain-" + world.now.getEpochSecond(),
+                A,
+                new TreeSet<>(),
+                new TreeSet<>(),
+                new Intervention.Claim("anna", "outage", world.now, world.now.plusSeconds(3_600), new TreeSet<>()));
+        world.interventions().put(drain);
+        return drain;
+    }
+
+    @Test
     void one_failure_of_several_names_is_one_run() {
         SteeredName shop = SteeredName.of("shop.steer.example.com");
         NameSpec www = world.view().spec();
@@ -126,6 +258,40 @@ class FailoverRecorderTest {
         breakEdge();
 
         assertThat(failover().names()).containsExactlyInAnyOrder(WWW, shop);
+    }
+
+    @Test
+    void a_failure_of_ten_thousand_names_lists_a_hundred_and_counts_all() {
+        World single = new World().run(Duration.ofSeconds(10));
+        List<NameSpec> specs = IntStream.range(0, 10_000)
+                .mapToObj(
+                        i -> CourseSpecs.named(single.view().spec(), SteeredName.of("www" + i + ".steer.example.com")))
+                .toList();
+        FailoverRecorder recorder = new FailoverRecorder(drills, Runnable::run);
+        single.fail(A, FailureClass.STATUS);
+
+        for (int second = 0; second < 8; second++) {
+            NameView one = single.run(Duration.ofSeconds(1)).view();
+            TreeMap<SteeredName, NameView> all = new TreeMap<>();
+            specs.forEach(spec -> all.put(
+                    spec.name(),
+                    new NameView(
+                            spec,
+                            one.verdicts(),
+                            one.interventions(),
+                            one.targetStates(),
+                            one.decision(),
+                            one.lastMove(),
+                            one.publication(),
+                            one.syncStatuses(),
+                            one.division(),
+                            one.changes(),
+                            one.context())));
+            recorder.seen(single.loop().view().orElseThrow().with(all));
+        }
+
+        assertThat(failover().names()).hasSize(100);
+        assertThat(failover().namesInAll()).isEqualTo(specs.size());
     }
 
     @Test

@@ -5,8 +5,10 @@ import static dev.trimtab.operations.drill.DrillResults.text;
 import dev.trimtab.core.intervention.Intervention;
 import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.name.Shares;
+import dev.trimtab.core.name.SteeredName;
 import dev.trimtab.operations.audit.AuditLink;
 import dev.trimtab.operations.drill.Drill;
+import dev.trimtab.operations.drill.DrillAudit;
 import dev.trimtab.operations.drill.DrillFinding;
 import dev.trimtab.operations.drill.DrillFindings;
 import dev.trimtab.operations.drill.DrillMeasurements;
@@ -20,24 +22,27 @@ import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** The report of a run as a self-contained HTML page: first the result and what is left to do, then the evidence. */
 public final class DrillPage {
-    /** Stands where {@link #withAudit} puts the entries. No text of a user can contain it, because texts are escaped. */
-    private static final String NO_AUDIT = "<p id=\"audit\">";
+    /**
+     * What {@link #withAudit} replaces; earlier versions have a paragraph there. No text of a user can match, because texts
+     * are escaped.
+     */
+    private static final Pattern AUDIT = Pattern.compile("(?s)<(section|p) id=\"audit\">.*?</\\1>");
+
+    /** More names would hide the rest of the page. */
+    private static final int NAMES_MAX = 100;
 
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss", Locale.ROOT).withZone(ZoneOffset.UTC);
 
     private DrillPage() {}
 
-    /** The report as of the run's last entry, without the interventions that are still in force. */
-    public static String of(DrillRun run) {
-        return of(run, List.of(), run.timeline().getLast().at());
-    }
-
     /** @param inForce the interventions of a real failover that have not ended */
-    public static String of(DrillRun run, List<Intervention> inForce, Instant now) {
+    public static String of(DrillRun run, List<Intervention> inForce, DrillAudit audit, Instant now) {
         return HtmlPage.of((run.real() ? "Failover " : "Drill run ") + run.id(), out -> {
             out.element("h1", title(run.drill()));
             summary(out, run);
@@ -51,27 +56,40 @@ public final class DrillPage {
             approvals(out, run);
             timeline(out, run);
             out.element("h2", "Audit entries");
-            out.element(
-                    "p",
-                    "Not included. With access to the store, trimtab drill report --audit adds them.",
-                    "id",
-                    "audit");
+            audit(
+                    out,
+                    audit,
+                    "Each entry matches its hash. trimtab drill report --audit also checks that none is missing.");
             out.element("p", "Run " + run.id() + ", as of " + TIME.format(now) + ". Times are UTC.");
         });
     }
 
-    /**
-     * A page of {@link #of} with audit entries.
-     *
-     * @param flaws what is wrong with the hash chains of the whole log
-     */
-    public static String withAudit(String page, List<AuditLink> links, List<String> flaws) {
+    /** A page of {@link #of} with entries from a check of the whole audit log. */
+    public static String withAudit(String page, DrillAudit audit) {
         Markup out = new Markup();
-        out.element(
-                "p",
-                flaws.isEmpty()
-                        ? "The hash chains of the audit log are intact."
-                        : "The audit log was changed: " + String.join("; ", flaws) + ".");
+        audit(out, audit, "The hash chains of the audit log are intact.");
+        Matcher place = AUDIT.matcher(page);
+        return place.find()
+                ? page.substring(0, place.start()) + out + page.substring(place.end())
+                : page.replace("</body>", out + "</body>");
+    }
+
+    /** @param checked what to say when there is no flaw */
+    private static void audit(Markup out, DrillAudit audit, String checked) {
+        out.open("section", "id", "audit");
+        audit.incomplete().ifPresent(why -> out.element("p", "Incomplete: " + why + ".", "class", "lead"));
+        if (!audit.flaws().isEmpty()) {
+            out.element("p", "The audit log was changed: " + String.join("; ", audit.flaws()) + ".", "class", "lead");
+        } else if (audit.incomplete().isEmpty()) {
+            out.element("p", audit.links().isEmpty() ? "None." : checked);
+        }
+        if (!audit.links().isEmpty()) {
+            entries(out, audit.links());
+        }
+        out.close();
+    }
+
+    private static void entries(Markup out, List<AuditLink> links) {
         HtmlPage.head(out, "time", "actor", "action", "what", "entry", "hash begins with");
         for (AuditLink link : links) {
             HtmlPage.row(
@@ -85,11 +103,6 @@ public final class DrillPage {
                     link.hash().substring(0, Math.min(16, link.hash().length())));
         }
         HtmlPage.foot(out);
-        int start = page.indexOf(NO_AUDIT);
-        // The page of an earlier version has no such place.
-        return start < 0
-                ? page.replace("</body>", out + "</body>")
-                : page.substring(0, start) + out + page.substring(page.indexOf("</p>", start) + "</p>".length());
     }
 
     private static void summary(Markup out, DrillRun run) {
@@ -103,7 +116,8 @@ public final class DrillPage {
                 .count();
         out.element(
                 "p",
-                "Objectives met: " + met + " of " + objectives.size() + ". Open findings: " + open + ".",
+                (objectives.isEmpty() ? "" : "Objectives met: " + met + " of " + objectives.size() + ". ")
+                        + "Open findings: " + open + ".",
                 "class",
                 "lead");
         out.element(
@@ -236,11 +250,13 @@ public final class DrillPage {
             return;
         }
         out.element("h2", "Shares");
-        if (run.drill().names().size() > 1) {
+        List<SteeredName> names = run.drill().names();
+        if (names.size() > 1) {
             out.element(
                     "p",
                     "Of " + run.drill().name() + " as the first of "
-                            + run.drill().names());
+                            + names.subList(0, Math.min(names.size(), NAMES_MAX))
+                            + (names.size() > NAMES_MAX ? " and " + (names.size() - NAMES_MAX) + " more" : ""));
         }
         HtmlPage.head(out, "region", "before", "during");
         run.before()

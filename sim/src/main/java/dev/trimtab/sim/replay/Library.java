@@ -1,6 +1,6 @@
 package dev.trimtab.sim.replay;
 
-import dev.trimtab.config.ProblemText;
+import dev.trimtab.config.IncidentIndex;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -44,12 +44,8 @@ public final class Library {
 
     /** All scripts in the order of the library's index. */
     public static List<Entry> list() {
-        return text("LIBRARY")
-                .orElseThrow(() -> new IllegalStateException("the library's list is missing"))
-                .lines()
-                .filter(line -> !line.isBlank())
-                .map(line -> line.split("\t", 4))
-                .map(parts -> entry(parts[0], parts[1], parts[2], parts[3]))
+        return IncidentIndex.lines().stream()
+                .map(line -> entry(line.id(), line.right(), line.course(), line.sentence()))
                 .toList();
     }
 
@@ -81,16 +77,6 @@ public final class Library {
                 .filter(counts::containsKey)
                 .map(word -> word + " " + counts.get(word))
                 .collect(Collectors.joining(", "));
-    }
-
-    /** Why this is not the id of a script, with the ids that are; empty when it is one. */
-    public static Optional<String> objection(String id) {
-        if (script(id).isPresent()) {
-            return Optional.empty();
-        }
-        List<String> ids = list().stream().map(Entry::id).toList();
-        return Optional.of(
-                "must be an incident of the library" + ProblemText.didYouMean(id, ids) + "; " + ProblemText.oneOf(ids));
     }
 
     /** The text of a script; empty if the id is unknown. */

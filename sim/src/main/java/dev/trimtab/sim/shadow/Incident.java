@@ -2,6 +2,7 @@ package dev.trimtab.sim.shadow;
 
 import static dev.trimtab.operations.drill.DrillResults.text;
 
+import dev.trimtab.config.IncidentIndex;
 import dev.trimtab.core.intervention.Intervention;
 import dev.trimtab.core.name.ProviderId;
 import dev.trimtab.core.observe.CheckId;
@@ -164,13 +165,14 @@ final class Incident implements Scenario {
     /** In some incidents, the right reaction is to leave the users where they are. */
     @Override
     public ShadowDrill.Shown judged(ShadowDrill.Shown shown) {
-        boolean stay = Library.list().stream()
-                .anyMatch(entry ->
-                        entry.id().equals(drill.incident()) && entry.right().equals("stay"));
+        boolean stay = IncidentIndex.lines().stream()
+                .anyMatch(line ->
+                        line.id().equals(drill.incident()) && line.right().equals("stay"));
         if (!stay) {
             return shown;
         }
         if (shown.before().equals(shown.during())) {
+            // A time without a move marks this result in the store, and earlier versions take it as a pass.
             return shown.ending(
                     Optional.of(Duration.ZERO),
                     new DrillOutcome(

@@ -43,7 +43,7 @@ final class Scripts {
 
     /** The ids of all scripts in the library. */
     static List<String> library() {
-        return resource("LIBRARY").lines().map(line -> line.split("\t")[0]).toList();
+        return Library.list().stream().map(Library.Entry::id).toList();
     }
 
     private static String resource(String file) {

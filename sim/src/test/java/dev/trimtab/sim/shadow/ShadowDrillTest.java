@@ -18,9 +18,11 @@ import dev.trimtab.core.spec.NameSpec;
 import dev.trimtab.core.spec.Spec;
 import dev.trimtab.core.status.RoundView;
 import dev.trimtab.operations.drill.Drill;
+import dev.trimtab.operations.drill.DrillAudit;
 import dev.trimtab.operations.drill.DrillLimits;
 import dev.trimtab.operations.drill.DrillRun;
 import dev.trimtab.sim.recording.Tape;
+import dev.trimtab.sim.render.DrillPage;
 import dev.trimtab.sim.replay.Library;
 import dev.trimtab.sim.world.SimAgent;
 import dev.trimtab.sim.world.SimController;
@@ -85,11 +87,14 @@ class ShadowDrillTest {
         return show(new Drill.Tabletop(WWW, WEST, new TreeSet<>(), incident), interventions);
     }
 
-    private static Optional<DrillRun.Verdict> verdict(ShadowDrill.Shown shown) {
+    private static DrillRun run(ShadowDrill.Shown shown) {
         Drill drill = new Drill.Tabletop(WWW, WEST, new TreeSet<>(), "any");
         return shown.of(DrillRun.accepted(
-                        "drill-1", drill, DrillLimits.USUAL, "ops", "test", new TreeMap<>(), new TreeMap<>(), START))
-                .verdict();
+                "drill-1", drill, DrillLimits.USUAL, "ops", "test", new TreeMap<>(), new TreeMap<>(), START));
+    }
+
+    private static Optional<DrillRun.Verdict> verdict(ShadowDrill.Shown shown) {
+        return run(shown).verdict();
     }
 
     private static String timeline(ShadowDrill.Shown shown) {
@@ -169,6 +174,9 @@ class ShadowDrillTest {
 
         assertThat(timeline(shown)).contains("here plays the DNS provider whose API fails", "internal error");
         assertThat(shown.outcome().because()).contains("moved no users, which is right");
+        assertThat(DrillPage.of(run(shown), List.of(), DrillAudit.NONE, START))
+                .contains("users stayed")
+                .doesNotContain("users moved away", "share given back");
         assertThat(verdict(shown)).contains(DrillRun.Verdict.PASSED);
     }
 

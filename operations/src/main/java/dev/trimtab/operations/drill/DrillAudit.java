@@ -1,0 +1,85 @@
+package dev.trimtab.operations.drill;
+
+import dev.trimtab.core.name.SteeredName;
+import dev.trimtab.core.port.StoreException;
+import dev.trimtab.operations.audit.AuditLink;
+import dev.trimtab.operations.audit.AuditSelection;
+import dev.trimtab.operations.port.AuditTrail;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The audit entries in the report of a run.
+ *
+ * @param links the oldest first
+ * @param flaws a sentence for each entry that was found changed or missing
+ * @param incomplete why some or all entries of the run are not among them
+ */
+public record DrillAudit(List<AuditLink> links, List<String> flaws, Optional<String> incomplete) {
+    public static final DrillAudit NONE = new DrillAudit(List.of(), List.of(), Optional.empty());
+
+    /** A failover in mode {@code recommend} can have an approval for each name. */
+    static final int ENTRIES_MAX = 1_000;
+
+    public DrillAudit {
+        links = List.copyOf(links);
+        flaws = List.copyOf(flaws);
+    }
+
+    /** Reads the entries of a run, and checks each against its own hash. May block. */
+    public static DrillAudit read(DrillRun run, AuditTrail trail) {
+        List<AuditLink> links;
+        try {
+            links = trail.select(selection(run), ENTRIES_MAX + 1);
+        } catch (StoreException unavailable) {
+            return new DrillAudit(
+                    List.of(),
+                    List.of(),
+                    Optional.of("the audit entries are missing, because the store cannot be read: "
+                            + unavailable.getMessage()));
+        }
+        List<AuditLink> shown = links.stream().limit(ENTRIES_MAX).toList();
+        return new DrillAudit(
+                shown,
+                shown.stream().flatMap(link -> link.flaw().stream()).toList(),
+                links.size() > ENTRIES_MAX
+                        ? Optional.of("only the first " + ENTRIES_MAX
+                                + " audit entries are shown; trimtab drill report --audit shows all")
+                        : Optional.empty());
+    }
+
+    private static AuditSelection selection(DrillRun run) {
+        return run.drill() instanceof Drill.RealFailover failover
+                ? ofFailover(
+                        run.id(),
+                        failover.interventions(),
+                        failover.names().stream().map(SteeredName::value).toList(),
+                        failover.namesInAll(),
+                        run.requestedAt(),
+                        Optional.of(run.since()).filter(end -> run.ended()))
+                : ofDrill(run.id());
+    }
+
+    /** The entries on a run and its findings. */
+    public static AuditSelection ofDrill(String id) {
+        return new AuditSelection(Set.of(id), Optional.empty());
+    }
+
+    /** Also those on its interventions, and those from its time on its names and the configuration. */
+    public static AuditSelection ofFailover(
+            String id,
+            Collection<String> interventions,
+            Collection<String> names,
+            int namesInAll,
+            Instant from,
+            Optional<Instant> until) {
+        Set<String> subjects = new HashSet<>(interventions);
+        subjects.add(id);
+        Set<String> listed = namesInAll > names.size() ? Set.of() : Set.copyOf(names);
+        return new AuditSelection(subjects, Optional.of(new AuditSelection.Period(from, until, listed)));
+    }
+}
