@@ -72,7 +72,7 @@ final class SqlInterventions implements InterventionStore {
     private Intervention freeze(Intervention.Freeze.Scope scope, String because) {
         Instant now = clock.instant();
         return new Intervention.Freeze(
-                "freeze-store-unread",
+                Intervention.Freeze.STORE_UNREAD,
                 Optional.empty(),
                 scope,
                 new Intervention.Claim(

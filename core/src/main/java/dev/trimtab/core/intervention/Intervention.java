@@ -199,6 +199,9 @@ public sealed interface Intervention {
             WEIGHTS
         }
 
+        /** The id of the freeze that a controller assumes while it cannot read the store. No operator can end it. */
+        public static final String STORE_UNREAD = "freeze-store-unread";
+
         /** Time to write the configured weights before a name is released. */
         public static final Duration WEIGHTS_WITHIN = Duration.ofSeconds(5);
 

@@ -631,6 +631,9 @@ final class Blockers {
 
     /** Ends an intervention. An intervention of a drill ends with the drill. */
     static Remedy lifted(Intervention intervention, String condition) {
+        if (intervention.id().equals(Intervention.Freeze.STORE_UNREAD)) {
+            return new Remedy.Runbook("store-away");
+        }
         String reason = intervention.claim().reason();
         String run = reason.startsWith("drill ")
                 ? reason.substring("drill ".length()).split("[:,]", 2)[0]
