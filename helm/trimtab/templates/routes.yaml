@@ -1,6 +1,6 @@
 {{- $name := printf "%s-api" (include "trimtab.fullname" .) }}
 {{- /* Not /metrics and /readyz, which need no token and name hosts and CDNs. */}}
-{{- $paths := list "/v1" "/status" "/status.json" "/runbooks" }}
+{{- $paths := list "/v1" "/console" "/status" "/status.json" "/runbooks" }}
 {{- with and .Values.controller.enabled (.Values.ingress | default dict).enabled .Values.ingress }}
 ---
 apiVersion: networking.k8s.io/v1

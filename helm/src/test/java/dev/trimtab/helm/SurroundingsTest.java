@@ -70,9 +70,9 @@ class SurroundingsTest {
     }
 
     @Test
-    void routes_do_not_expose_the_metrics() {
+    void routes_lead_to_the_console_and_its_runbooks_but_not_to_the_metrics() {
         assertThat(CREATED.one("Ingress", "trimtab-api").findValuesAsText("path"))
-                .containsExactly("/v1", "/status", "/status.json", "/runbooks")
+                .containsExactly("/v1", "/console", "/status", "/status.json", "/runbooks")
                 .isEqualTo(CREATED.one("HTTPRoute", "trimtab-api").findValuesAsText("value"));
     }
 
