@@ -18,6 +18,12 @@ public final class DrillCommands {
         record Refused(String why) implements Answer {}
     }
 
+    /** Begins the name of a person who came through single sign-on. */
+    public static final String SINGLE_SIGN_ON = "sso:";
+
+    /** Begins the name of an emergency account, which any person may have used. */
+    public static final String EMERGENCY = "emergency:";
+
     private DrillCommands() {}
 
     public static Answer pause(DrillRun run, String actor, Duration longest, Instant now) {
@@ -73,13 +79,16 @@ public final class DrillCommands {
             return new Answer.Refused(
                     "this drill has another plan: look at it again with trimtab drill report " + run.id());
         }
-        if (approval.given().stream().anyMatch(given -> given.actor().equals(actor))) {
+        if (actor.startsWith(EMERGENCY)) {
+            return new Answer.Refused("an emergency account names no person, so it cannot approve a drill");
+        }
+        if (approval.given().stream().anyMatch(given -> samePerson(given.actor(), actor))) {
             return new Answer.Done(run);
         }
         if (run.stage() != DrillRun.Stage.AWAITING_APPROVAL || !now.isBefore(approval.until())) {
             return new Answer.Refused("this drill no longer waits for an approval");
         }
-        if (actor.equals(run.actor())) {
+        if (samePerson(actor, run.actor())) {
             return new Answer.Refused(actor + " has requested this drill, so another person must approve it");
         }
         List<DrillApproval.Given> given = new ArrayList<>(approval.given());
@@ -93,8 +102,14 @@ public final class DrillCommands {
         });
     }
 
+    /** A token that is named after its user is the same person as that user's single sign-on. */
+    private static boolean samePerson(String one, String other) {
+        return one.replaceFirst("^" + SINGLE_SIGN_ON, "")
+                .equalsIgnoreCase(other.replaceFirst("^" + SINGLE_SIGN_ON, ""));
+    }
+
     /**
-     * Ends an access drill.
+     * Ends an access drill. An emergency account counts for any person.
      *
      * @param obstacle why the dry run of the drain would not have moved the users
      */
@@ -102,7 +117,7 @@ public final class DrillCommands {
         if (!(run.drill() instanceof Drill.Access access)) {
             return new Answer.Refused("this is no access drill");
         }
-        if (!access.person().orElse(actor).equals(actor)) {
+        if (!actor.startsWith(EMERGENCY) && !access.person().orElse(actor).equals(actor)) {
             return new Answer.Refused("this drill waits for " + access.person().orElse("") + ", not for " + actor);
         }
         Duration after = now.isBefore(run.requestedAt()) ? Duration.ZERO : Duration.between(run.requestedAt(), now);

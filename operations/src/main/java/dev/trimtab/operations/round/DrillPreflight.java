@@ -19,6 +19,7 @@ import dev.trimtab.core.status.NameView;
 import dev.trimtab.core.status.RoundView;
 import dev.trimtab.core.sync.TestWriteHistory;
 import dev.trimtab.operations.drill.Drill;
+import dev.trimtab.operations.drill.DrillCommands;
 import dev.trimtab.operations.drill.DrillRun;
 import dev.trimtab.operations.whatif.DryRun;
 import java.time.Duration;
@@ -63,6 +64,10 @@ public record DrillPreflight(
         SortedMap<RegionId, Shares> before = new TreeMap<>();
         SortedMap<RegionId, Shares> during = new TreeMap<>();
         Interventions inForce = Interventions.at(now, interventions);
+        if (run.drill() instanceof Drill.Access access
+                && access.person().orElse("").startsWith(DrillCommands.SINGLE_SIGN_ON)) {
+            objections.add("an access drill assumes that single sign-on is down: name the person's API token instead");
+        }
         if (!(run.drill() instanceof Drill.Live drill)) {
             inForce.freezeOf(run.drill().name(), Intervention.Freeze.Scope.DRILLS)
                     .ifPresent(freeze -> objections.add(inForce(freeze)));

@@ -96,6 +96,15 @@ class DrillCommandsTest {
     }
 
     @Test
+    void another_way_of_signing_in_makes_no_other_person() {
+        request(2);
+        assertThat(approve("sso:Ops").toString()).contains("has requested this drill");
+        assertThat(approve("emergency:safe").toString()).contains("cannot approve");
+        drilled.store(approve("sso:first"));
+        assertThat(approve("first")).as("counts once").isEqualTo(new Answer.Done(drilled.run()));
+    }
+
+    @Test
     void an_approval_does_not_cover_other_shares() {
         request(1);
         NameSpec changed = Specs.from(world.view().spec())

@@ -120,6 +120,21 @@ class DrillKindsTest {
     }
 
     @Test
+    void an_access_drill_accepts_an_emergency_account_and_cannot_wait_for_single_sign_on() {
+        Drill impossible = new Drill.Access(WWW, A, EVERYWHERE, Optional.of("sso:anna"), Duration.ofMinutes(1));
+        assertThat(drilled.preflight(drilled.requested(impossible, DrillLimits.USUAL))
+                        .objections())
+                .singleElement()
+                .asString()
+                .contains("name the person's API token");
+
+        startAccess();
+        world.run(Duration.ofSeconds(5));
+        drilled.store(DrillCommands.checkIn(drilled.run(), "emergency:safe", Optional.empty(), world.now));
+        assertThat(drilled.run().verdict()).contains(Verdict.PASSED);
+    }
+
+    @Test
     void an_access_drill_fails_without_a_check_in() {
         startAccess();
         drilled.until(Stage.ENDED);
