@@ -1,6 +1,5 @@
 package dev.trimtab.controller;
 
-import dev.trimtab.controller.cluster.PeerControllers;
 import dev.trimtab.controller.http.Metrics;
 import dev.trimtab.controller.journal.EventJournal;
 import dev.trimtab.controller.notify.Notifier;
@@ -10,18 +9,11 @@ import dev.trimtab.core.control.ControlLoop;
 import dev.trimtab.store.Store;
 import java.io.IOException;
 import java.time.InstantSource;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Provides the notifier with its inputs: the newest round, drills, foreign writes and emergency sign-ins. */
 record AlertInput(
-        ControlLoop loop,
-        Store store,
-        EventJournal journal,
-        SignIn signIn,
-        PeerControllers peers,
-        Metrics metrics,
-        InstantSource clock) {
+        ControlLoop loop, Store store, EventJournal journal, SignIn signIn, Metrics metrics, InstantSource clock) {
     /** A notifier that has not started yet. */
     Notifier notifier(Receivers receivers, Notifier.Network network) throws IOException {
         Notifier notifier = new Notifier(
@@ -33,7 +25,7 @@ record AlertInput(
                         () -> Stream.concat(
                                         journal.foreignWrites(clock.instant()).stream(), signIn.emergencies().stream())
                                 .toList(),
-                        () -> peers.anotherLeads() ? Optional.empty() : Optional.of(signIn.emergenciesHere()),
+                        signIn::emergenciesHere,
                         store.notices()),
                 journal,
                 metrics::notified,

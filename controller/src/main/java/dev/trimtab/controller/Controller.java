@@ -230,7 +230,7 @@ final class Controller implements AutoCloseable {
                 new SignIn.Ports(mac, state, store.audit(), journal, peers::exchangeNow, vertx, proxies, clock)));
         peers.shareSignIns(signIn);
         metrics.watch(signIn);
-        Notifier notifier = closing(new AlertInput(loop, store, journal, signIn, peers, metrics, clock)
+        Notifier notifier = closing(new AlertInput(loop, store, journal, signIn, metrics, clock)
                 .notifier(environment.receivers(), new Notifier.Network(vertx, proxies)));
 
         ApiPorts api = new ApiPorts(

@@ -158,11 +158,6 @@ public final class PeerControllers implements AutoCloseable {
         }
     }
 
-    /** Whether a controller that this one can reach is the leader. */
-    public boolean anotherLeads() {
-        return peers.stream().anyMatch(PeerState::leading);
-    }
-
     /** The leader's API, if another controller leads and this one can reach it. */
     public Optional<Api> leader() {
         return peers.stream()

@@ -63,20 +63,20 @@ public final class Notifier implements NotificationTest, AutoCloseable {
     private final InstantSource clock;
     private Optional<Term> term = Optional.empty();
 
-    /** What this controller has sent while none led. */
+    /** What this controller has sent while it did not lead. */
     private AlertState sentAlone = AlertState.EMPTY;
 
     /**
      * The inputs of the notifier.
      *
      * @param events foreign writes ({@link ActiveAlerts#foreign}) and emergency sign-ins, each the oldest first
-     * @param withoutLeader the emergency sign-ins at this controller; empty while another controller leads
+     * @param signInsHere the emergency sign-ins at this controller
      */
     public record Sources(
             Supplier<Optional<RoundView>> view,
             Supplier<List<DrillRun>> drills,
             Supplier<List<Event>> events,
-            Supplier<Optional<List<Event>>> withoutLeader,
+            Supplier<List<Event>> signInsHere,
             NoticeStore store) {}
 
     /** Counts notifications by result. */
@@ -238,20 +238,16 @@ public final class Notifier implements NotificationTest, AutoCloseable {
     }
 
     /**
-     * Emergency accounts are used in outages, in which there may be no leader. So the controller at which a person signed in
-     * sends that alarm itself. A later leader sends it once more, and its end.
+     * The controller at which an emergency account signed in always sends that alarm, because the leader may be missing, cut off, of
+     * an earlier version, or have another time. A leader that knows of it sends it too, with the same id, in case this controller
+     * fails.
      */
     private void notifyAlone(Instant now) {
-        Optional<List<Event>> signIns = sources.withoutLeader().get();
-        if (signIns.isPresent()) {
-            AlertState.Step step = sentAlone.next(EmergencySignIns.alerts(signIns.get()), now);
-            sentAlone = step.state();
-            routes.forEach(route -> route.enqueue(step.notifications(), now));
-            alertmanagers.forEach(route -> route.update(step.state().lasting(), now));
-        } else {
-            sentAlone = AlertState.EMPTY;
-            alertmanagers.forEach(AlertmanagerRoute::clear);
-        }
+        AlertState.Step step =
+                sentAlone.next(EmergencySignIns.alerts(sources.signInsHere().get()), now);
+        sentAlone = step.state();
+        routes.forEach(route -> route.enqueue(step.notifications(), now));
+        alertmanagers.forEach(route -> route.update(step.state().lasting(), now));
     }
 
     /** If the control loop hangs, this controller leads only until the lease of the last round ends. */

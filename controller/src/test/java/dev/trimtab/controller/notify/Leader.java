@@ -45,7 +45,7 @@ final class Leader implements AutoCloseable {
                         () -> Optional.of(now(clock.instant())),
                         List::of,
                         () -> List.copyOf(signIns),
-                        () -> Optional.of(List.copyOf(signIns)),
+                        () -> List.copyOf(signIns),
                         store),
                 events::add,
                 (route, outcome, count) -> counted.merge(route + " " + outcome, count, Integer::sum),

@@ -99,6 +99,27 @@ class WebhookRouteTest {
     }
 
     @Test
+    void a_follower_and_its_leader_send_an_emergency_sign_in_and_its_end_with_the_same_ids() throws Exception {
+        try (Leader follower = leader(0);
+                Leader leader = leader(1)) {
+            Event signIn = EmergencySignIns.event(
+                    "s1", "emergency:safe", "the IdP is down", now.get().plus(EmergencySignIns.SESSION));
+            follower.signIns.add(signIn);
+            Leader.await().until(() -> phases().equals(List.of("begun")));
+            leader.signIns.add(signIn);
+            Leader.await().until(() -> phases().equals(List.of("begun", "begun")));
+            follower.signIns.clear();
+            leader.signIns.clear();
+            Leader.await().until(() -> phases().equals(List.of("begun", "begun", "ended", "ended")));
+
+            assertThat(receiver.taken.stream()
+                            .map(taken -> new JsonObject(taken.body()).getString("id"))
+                            .distinct())
+                    .hasSize(2);
+        }
+    }
+
+    @Test
     void the_signature_matches_the_example_of_standard_webhooks() {
         byte[] key = Base64.getDecoder().decode("MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw");
         CloudEvent example = new CloudEvent("msg_p5jXN8AQM9LWM0D4loKWxJek", "{\"test\": 2432232314}");
