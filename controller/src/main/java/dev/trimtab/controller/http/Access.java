@@ -202,6 +202,14 @@ final class Access {
                         new Identity(new Caller(session.name(), grants), "", Optional.of(session), session.until()));
     }
 
+    /** Whether the session with which a long request began has ended since; false for an API token. */
+    boolean sessionEnded(Identity identity) {
+        return identity.session()
+                .filter(session ->
+                        !ports.signIn().lasts(session) || identity(session).isEmpty())
+                .isPresent();
+    }
+
     /** The API token with this fingerprint, if it is valid now. */
     Optional<SignIn.ApiToken> apiToken(String fingerprint) {
         return owner(fingerprint)

@@ -41,7 +41,7 @@ final class ApiOperations {
     ApiOperations(Vertx vertx, ApiPorts ports, Access access, EnrolRoutes enrolments, GivenAnswers given) {
         this.ports = ports;
         this.interventions = new InterventionRoutes(ports);
-        this.events = new EventRoutes(ports.journal());
+        this.events = new EventRoutes(ports.journal(), access);
         this.drills = new DrillRoutes(ports);
         this.configs = new ConfigRoutes(ports);
         this.weights = new WeightRoutes(ports, configs);

@@ -23,9 +23,11 @@ final class EventRoutes {
     static final int STREAMS_MAX = 200;
 
     private final EventJournal journal;
+    private final Access access;
     private final AtomicInteger streams = new AtomicInteger();
 
-    EventRoutes(EventJournal journal) {
+    EventRoutes(EventJournal journal, Access access) {
+        this.access = access;
         this.journal = journal;
     }
 
@@ -110,9 +112,10 @@ final class EventRoutes {
         String resume = request.request().getHeader("Last-Event-ID");
         Optional<EventJournal.Cursor> after =
                 cursor(resume != null ? resume : request.request().getParam("after"));
+        Access.Identity identity = Access.identity(request);
         count();
         new EventStream(request.vertx(), request.response(), journal, filter, after.orElseGet(journal::newest))
-                .start(streams::decrementAndGet);
+                .start(() -> access.sessionEnded(identity), streams::decrementAndGet);
     }
 
     static JsonObject resync(EventJournal.Page.Gone gone) {

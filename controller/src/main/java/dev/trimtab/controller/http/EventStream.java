@@ -7,6 +7,8 @@ import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServerResponse;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
@@ -46,8 +48,20 @@ final class EventStream {
         this.cursor = cursor;
     }
 
-    /** Starts the stream on the connection's event loop. {@code whenOver} runs once at its end. */
-    void start(Runnable whenOver) {
+    /**
+     * Starts the stream on the connection's event loop. {@code whenOver} runs once at its end.
+     *
+     * @param sessionEnded ends the stream before its next event or ping
+     */
+    void start(BooleanSupplier sessionEnded, Runnable whenOver) {
+        Consumer<Runnable> whileSignedIn = step -> {
+            if (closed || !sessionEnded.getAsBoolean()) {
+                step.run();
+            } else {
+                stop(whenOver);
+                response.reset();
+            }
+        };
         Context context = vertx.getOrCreateContext();
         response.setChunked(true)
                 .setWriteQueueMaxSize(BUFFER_BYTES_MAX)
@@ -56,13 +70,13 @@ final class EventStream {
                 .putHeader("X-Accel-Buffering", "no");
         response.exceptionHandler(broken -> stop(whenOver));
         response.closeHandler(gone -> stop(whenOver));
-        response.drainHandler(taken -> pump());
+        response.drainHandler(taken -> whileSignedIn.accept(this::pump));
         removeListener = journal.listen(() -> {
             if (scheduled.compareAndSet(false, true)) {
-                context.runOnContext(any -> pump());
+                context.runOnContext(any -> whileSignedIn.accept(this::pump));
             }
         });
-        pingTimer = vertx.setPeriodic(PING_EVERY.toMillis(), any -> ping());
+        pingTimer = vertx.setPeriodic(PING_EVERY.toMillis(), any -> whileSignedIn.accept(this::ping));
         response.write("retry: 3000\n\n");
         pump();
     }

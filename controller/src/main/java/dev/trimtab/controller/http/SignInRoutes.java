@@ -24,9 +24,6 @@ final class SignInRoutes {
     /** Longer than the three requests to the identity provider that one sign-in can need. */
     private static final long REQUEST_MILLIS_MAX = 20_000;
 
-    /** Slows down a client that guesses passwords, and hides why it was refused. A timer waits, not a thread. */
-    private static final long EMERGENCY_REFUSAL_MILLIS = 1_000;
-
     private final SignIn signIn;
     private final Access access;
 
@@ -108,17 +105,13 @@ final class SignInRoutes {
             throw ApiProblem.invalid(
                     "/reason", "must say why, in at most " + RequestBody.REASON_CHARACTERS_MAX + " characters");
         }
-        Result<Session> result = signIn.withEmergencyAccount(
-                body.getString("account"), body.getString("password"), body.getString("oneTimeCode", ""), reason);
-        if (result.failure().isEmpty()) {
-            created(request, result);
-        } else {
-            request.vertx()
-                    .setTimer(
-                            EMERGENCY_REFUSAL_MILLIS,
-                            timer -> ApiExchange.guarded(later -> created(later, result))
-                                    .handle(request));
-        }
+        created(
+                request,
+                signIn.withEmergencyAccount(
+                        body.getString("account"),
+                        body.getString("password"),
+                        body.getString("oneTimeCode", ""),
+                        reason));
     }
 
     private void created(RoutingContext request, Result<Session> result) {

@@ -13,20 +13,17 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.locks.ReentrantLock;
+import java.util.TreeMap;
+import java.util.function.Consumer;
 
-/** The emergency accounts of a file, which is read for each use. A wrong line does not affect the others. */
+/** The emergency accounts of a file, which is read for each use. A wrong line does not affect the others. Of several lines with
+ * one name the last counts, so a new password replaces the old one. */
 final class EmergencyAccounts {
-    /** Counts only callers who know the start of the password, such as one who guesses one-time codes. */
+    /** Of one-time codes. Only callers who know the password count, so an outsider cannot lock the account. */
     static final int ATTEMPTS_PER_MINUTE_MAX = 5;
-
-    static final String WRONG = "the account or the password is wrong";
 
     private final Path file;
     private final Map<String, List<Instant>> attempts = new HashMap<>();
-
-    /** One slow hash at a time limits their memory. */
-    private final ReentrantLock hashing = new ReentrantLock(true);
 
     EmergencyAccounts(Path file) {
         this.file = file;
@@ -39,35 +36,42 @@ final class EmergencyAccounts {
     Optional<String> trouble() {
         List<String> problems = new ArrayList<>();
         if (read(problems).isEmpty() && problems.isEmpty()) {
-            problems.add(file + " lists no account");
+            problems.add(unusable(file + " lists no account"));
         }
-        return problems.stream()
-                .findFirst()
-                .map(problem -> "An emergency account would not work: " + problem
-                        + ". Create its line with trimtab emergency-account NAME");
+        return problems.stream().findFirst();
+    }
+
+    private static String unusable(String why) {
+        return "An emergency account would not work: " + why + ". Create its line with trimtab emergency-account NAME";
     }
 
     private List<EmergencyAccount> read(List<String> problems) {
-        List<EmergencyAccount> accounts = new ArrayList<>();
+        Map<String, EmergencyAccount> accounts = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+        Consumer<EmergencyAccount> add = account -> {
+            if (accounts.put(account.name(), account) != null) {
+                problems.add(file + " lists the emergency account " + account.name()
+                        + " more than once. Only its last line counts; remove the others");
+            }
+        };
         switch (new SecretFile(file).readDocument()) {
-            case Result.Failure(ApiFailure why) -> problems.add(why.message());
+            case Result.Failure(ApiFailure why) -> problems.add(unusable(why.message()));
             case Result.Success(ApiKey text) ->
                 text.value()
                         .lines()
                         .filter(line -> !line.isBlank() && !line.strip().startsWith("#"))
                         .forEach(line -> EmergencyAccount.parse(line)
                                 .ifPresentOrElse(
-                                        accounts::add,
+                                        add,
                                         // Do not quote the line, because it may contain a password.
-                                        () -> problems.add(file + " has a line that is no account")));
+                                        () -> problems.add(unusable(file + " has a line that is no account"))));
         }
-        return accounts;
+        return List.copyOf(accounts.values());
     }
 
-    /** The account whose password begins like this one. Quick. */
-    Optional<EmergencyAccount> candidate(String name, String password) {
+    /** The account with this name and password. */
+    Optional<EmergencyAccount> find(String name, String password) {
         return all().stream()
-                .filter(account -> account.name().equalsIgnoreCase(name.strip()) && account.beginsRight(password))
+                .filter(account -> account.name().equalsIgnoreCase(name.strip()) && account.admits(password))
                 .findFirst();
     }
 
@@ -76,15 +80,5 @@ final class EmergencyAccounts {
         List<Instant> recent = attempts.computeIfAbsent(account.name(), name -> new ArrayList<>());
         recent.removeIf(at -> Duration.between(at, now).abs().toMinutes() >= 1);
         return recent.size() < ATTEMPTS_PER_MINUTE_MAX && recent.add(now);
-    }
-
-    /** Slow. */
-    boolean admits(EmergencyAccount account, String password) {
-        hashing.lock();
-        try {
-            return account.admits(password);
-        } finally {
-            hashing.unlock();
-        }
     }
 }

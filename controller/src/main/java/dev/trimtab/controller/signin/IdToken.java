@@ -52,9 +52,9 @@ record IdToken(String subject, String name, List<String> groups) {
             return refused("is from another issuer than " + settings.issuer());
         }
         Object party = claims.getClaim("azp");
-        if (!claims.getAudience().contains(settings.clientId())
-                || (party == null ? claims.getAudience().size() > 1 : !party.equals(settings.clientId()))) {
-            return refused("is for another audience than client " + settings.clientId());
+        if (!claims.getAudience().equals(List.of(settings.clientId()))
+                || (party != null && !party.equals(settings.clientId()))) {
+            return refused("must have client " + settings.clientId() + " as its only audience");
         }
         if (!nonce.equals(claims.getClaim("nonce"))) {
             return refused("has the nonce of another sign-in");

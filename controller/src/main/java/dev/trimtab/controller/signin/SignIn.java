@@ -8,9 +8,12 @@ import dev.trimtab.controller.signin.IdentityProvider.Pending;
 import dev.trimtab.controller.signin.Session.Via;
 import dev.trimtab.controller.signin.SignInMarks.Mark;
 import dev.trimtab.core.event.Event;
+import dev.trimtab.core.name.ClockSkewGuard;
 import dev.trimtab.core.port.EventSink;
+import dev.trimtab.file.SmallFile;
 import dev.trimtab.http.Http;
 import dev.trimtab.http.Proxies;
+import dev.trimtab.operations.drill.DrillCommands;
 import dev.trimtab.operations.port.AuditTrail;
 import dev.trimtab.operations.status.EmergencySignIns;
 import dev.trimtab.result.ApiFailure.Kind;
@@ -25,9 +28,11 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedSet;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
@@ -45,6 +50,15 @@ import java.util.stream.Stream;
 public final class SignIn implements PeerControllers.Shared, AutoCloseable {
     /** Enough to copy a link to a phone, or to find the second factor at the identity provider. */
     static final Duration SECRET_LIFE = Duration.ofMinutes(10);
+
+    /** Not this controller's setting, because another one may have a longer one. */
+    static final Duration SESSION_LIFE_MAX = Duration.ofHours(SignInSettings.SESSION_HOURS_MAX);
+
+    /** How far another controller's clock may be ahead before its sessions, links and marks are ignored. */
+    private static final Duration CLOCK_SKEW_MAX = Duration.ofMinutes(15);
+
+    /** Beyond this, the oldest tried sign-in is forgotten. Refusing new ones instead would let outsiders keep people out. */
+    private static final int TRIED_MAX = 10_000;
 
     /** Limits the marks that one token or person can cause. Sign-ins count until their sessions would end. */
     static final int SIGN_INS_PER_NAME_MAX = 200;
@@ -105,6 +119,9 @@ public final class SignIn implements PeerControllers.Shared, AutoCloseable {
     private final Optional<EmergencyAccounts> accounts;
     private final Semaphore providerPlaces = new Semaphore(WAITING_FOR_PROVIDER_MAX);
 
+    /** The states of single sign-ons whose code this process has sent to the identity provider. */
+    private final SequencedSet<String> tried = new LinkedHashSet<>();
+
     /** Emergency sessions that began at this process. */
     private final Set<String> beganHere = ConcurrentHashMap.newKeySet();
 
@@ -121,7 +138,7 @@ public final class SignIn implements PeerControllers.Shared, AutoCloseable {
         this.sessions = new Seal<>(ports.key(), "session", Session.class);
         this.links = new Seal<>(ports.key(), "sign-in link", LinkContent.class);
         this.pendings = new Seal<>(ports.key(), "pending sign-in", Pending.class);
-        this.marks = new SignInMarks(ports.state().resolve("sign-ins.json"), ports.clock(), mark -> {
+        this.marks = new SignInMarks(ports.state().resolve("sign-ins.json"), SmallFile::write, ports.clock(), mark -> {
             if (mark.kind().equals(SignInMarks.EMERGENCY)) {
                 ports.events().accept(event(mark));
             }
@@ -169,9 +186,22 @@ public final class SignIn implements PeerControllers.Shared, AutoCloseable {
         return Optional.of(token)
                 .filter(SignIn::isSessionToken)
                 .flatMap(text -> sessions.open(text.substring(PREFIX.length())))
-                .filter(session -> now().isBefore(session.until())
-                        && marks.of(SignInMarks.SIGNED_OUT)
-                                .noneMatch(mark -> mark.id().equals(session.id())));
+                .filter(this::lasts);
+    }
+
+    /** Whether a session has neither reached its end nor signed out. Never waits. */
+    public boolean lasts(Session session) {
+        return lasts(session.untilSeconds(), longest(session.via()), now())
+                && marks.of(SignInMarks.SIGNED_OUT).noneMatch(mark -> mark.id().equals(session.id()));
+    }
+
+    private static Duration longest(Via via) {
+        return via == Via.EMERGENCY ? EmergencySignIns.SESSION : SESSION_LIFE_MAX;
+    }
+
+    /** Whether an end is still to come. One beyond the longest life was set by a clock that was ahead, and does not count. */
+    static boolean lasts(long untilSeconds, Duration longest, Instant now) {
+        return !ClockSkewGuard.over(Instant.ofEpochSecond(untilSeconds), longest.plus(CLOCK_SKEW_MAX), now);
     }
 
     /** The roles that the settings give a session now. One from a link has those of its API token instead. */
@@ -208,6 +238,10 @@ public final class SignIn implements PeerControllers.Shared, AutoCloseable {
         }
         if (now().getEpochSecond() >= link.get().untilSeconds()) {
             return refused(Via.LINK, "this link has expired after " + SECRET_LIFE.toMinutes() + " minutes" + NEW_LINK);
+        }
+        if (!lasts(link.get().untilSeconds(), SECRET_LIFE, now())) {
+            return refused(
+                    Via.LINK, "this link is from a controller whose clock is ahead; correct the clocks" + NEW_LINK);
         }
         Optional<ApiToken> token = tokens.apply(link.get().token());
         if (token.isEmpty()) {
@@ -252,10 +286,13 @@ public final class SignIn implements PeerControllers.Shared, AutoCloseable {
         if (pending.isEmpty()) {
             return refused(Via.SINGLE_SIGN_ON, "this sign-in began in another browser or tab; sign in again");
         }
-        if (now().getEpochSecond() >= pending.get().untilSeconds()) {
+        if (!lasts(pending.get().untilSeconds(), SECRET_LIFE, now())) {
             return refused(
                     Via.SINGLE_SIGN_ON,
                     "this sign-in took longer than " + SECRET_LIFE.toMinutes() + " minutes; sign in again");
+        }
+        if (!isFirstTry(state)) {
+            return refused(Via.SINGLE_SIGN_ON, "this sign-in has failed or was completed already; sign in again");
         }
         return identityProvider().then(known -> {
             Result<IdToken> person = ask(() -> known.redeem(code, pending.get()));
@@ -264,8 +301,19 @@ public final class SignIn implements PeerControllers.Shared, AutoCloseable {
         });
     }
 
+    /** A browser comes back once, so each sign-in may cause one request for a token. */
+    private boolean isFirstTry(String state) {
+        synchronized (tried) {
+            boolean first = tried.add(state);
+            if (tried.size() > TRIED_MAX) {
+                tried.removeFirst();
+            }
+            return first;
+        }
+    }
+
     private Result<Session> admit(IdToken person, SignInSettings.Oidc oidc, String state) {
-        String name = "sso:" + person.name();
+        String name = DrillCommands.SINGLE_SIGN_ON + person.name();
         Map<String, String> groupByRole = new TreeMap<>();
         oidc.roles().stream()
                 .filter(one -> person.groups().contains(one.group()))
@@ -275,7 +323,7 @@ public final class SignIn implements PeerControllers.Shared, AutoCloseable {
                     ? "none of your groups has a role: the identity provider named no groups in the claim "
                             + oidc.groupsClaim()
                     : "none of your groups has a role: " + ResponseText.brief(String.join(", ", person.groups()));
-            audit.add(name, "sign-in.refused", Via.SINGLE_SIGN_ON.word(), why);
+            audit.refusedWithoutRole(name, why);
             return Result.noKey(why + ". Ask an administrator to add you to a group in TRIMTAB_OIDC_ROLES");
         }
         Session session = session(
@@ -310,12 +358,12 @@ public final class SignIn implements PeerControllers.Shared, AutoCloseable {
 
     /** @param oneTimeCode empty if the person gave none */
     public Result<Session> withEmergencyAccount(String name, String password, String oneTimeCode, String reason) {
-        Optional<EmergencyAccount> found = accounts.flatMap(file -> file.candidate(name, password));
+        Optional<EmergencyAccount> found = accounts.flatMap(file -> file.find(name, password));
         if (found.isEmpty()) {
-            return refused(Via.EMERGENCY, EmergencyAccounts.WRONG);
+            return refused(Via.EMERGENCY, "the account or the password is wrong");
         }
         EmergencyAccount account = found.get();
-        if (!accounts.orElseThrow().mayTry(account, now())) {
+        if (account.codeKey().isPresent() && !accounts.orElseThrow().mayTry(account, now())) {
             return refused(
                     Via.EMERGENCY,
                     "this account allows " + EmergencyAccounts.ATTEMPTS_PER_MINUTE_MAX
@@ -323,16 +371,13 @@ public final class SignIn implements PeerControllers.Shared, AutoCloseable {
         }
         Session session = session(
                 Via.EMERGENCY,
-                "emergency:" + account.name(),
+                DrillCommands.EMERGENCY + account.name(),
                 account.fingerprint(),
                 List.of(),
                 now().plus(EmergencySignIns.SESSION));
         Optional<Long> step = account.stepOf(oneTimeCode, now());
-        boolean admitted = accounts.orElseThrow().admits(account, password);
-        if (!admitted || (account.codeKey().isPresent() && step.isEmpty())) {
-            String why = admitted
-                    ? "this account needs the present one-time code of its authenticator app"
-                    : EmergencyAccounts.WRONG;
+        if (account.codeKey().isPresent() && step.isEmpty()) {
+            String why = "this account needs the present one-time code of its authenticator app";
             audit.add(session.name(), "sign-in.refused", Via.EMERGENCY.word(), why);
             return Result.noKey(why);
         }
@@ -438,5 +483,6 @@ public final class SignIn implements PeerControllers.Shared, AutoCloseable {
     public void close() {
         provider.ifPresent(IdentityProvider::close);
         audit.close();
+        marks.close();
     }
 }

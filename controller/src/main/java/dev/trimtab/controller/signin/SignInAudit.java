@@ -28,7 +28,7 @@ final class SignInAudit implements AutoCloseable {
     /** The audit is kept forever, and anyone who reaches the port can cause a refusal. */
     static final int REFUSALS_PER_HOUR_MAX = 30;
 
-    /** More sign-ins than a team has during an outage of the store. */
+    /** More sign-ins than a team has during an outage of the store. Those of emergency accounts are never dropped. */
     private static final int WAITING_MAX = 1_000;
 
     private static final Duration WRITE_EVERY = Duration.ofMillis(250);
@@ -40,11 +40,11 @@ final class SignInAudit implements AutoCloseable {
 
     private final AuditTrail trail;
     private final InstantSource clock;
-    private final Queue<AuditEntry> waiting = new LinkedBlockingQueue<>(WAITING_MAX);
+    private final Queue<AuditEntry> waiting = new LinkedBlockingQueue<>();
     private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().name("sign-in-audit").factory());
-    private Instant hourBegan = Instant.EPOCH;
-    private long refusals;
+    private final Refusals ofUnknown = new Refusals();
+    private final Refusals withoutRole = new Refusals();
     private int pause;
 
     SignInAudit(AuditTrail trail, InstantSource clock) {
@@ -56,25 +56,44 @@ final class SignInAudit implements AutoCloseable {
     void add(String actor, String action, String subject, String sentence) {
         String line = PrintableText.line(sentence);
         LOG.info("{} {}: {}", action, actor, line);
-        if (!waiting.offer(
-                new AuditEntry("sign-in " + UUID.randomUUID(), clock.instant(), actor, action, subject, line))) {
+        if (waiting.size() < WAITING_MAX || action.equals(EMERGENCY)) {
+            waiting.add(new AuditEntry("sign-in " + UUID.randomUUID(), clock.instant(), actor, action, subject, line));
+        } else {
             LOG.warn("{} sign-ins wait for the store already, so this one is only in the log", WAITING_MAX);
         }
     }
 
     /** A refusal of a caller who has proven nothing. */
-    synchronized void refusedUnknown(Session.Via via, String why) {
-        Instant now = clock.instant();
-        if (Duration.between(hourBegan, now).abs().toHours() >= 1) {
-            hourBegan = now;
-            refusals = 0;
-        }
-        if (++refusals <= REFUSALS_PER_HOUR_MAX) {
-            add(
-                    "unknown",
-                    "sign-in.refused",
-                    via.word(),
-                    why + (refusals < REFUSALS_PER_HOUR_MAX ? "" : ". Further refusals of this hour are not recorded"));
+    void refusedUnknown(Session.Via via, String why) {
+        ofUnknown.add("unknown", via, why);
+    }
+
+    /** A refusal of a person whom the identity provider knows. Unknown callers cannot use up the room for these. */
+    void refusedWithoutRole(String name, String why) {
+        withoutRole.add(name, Session.Via.SINGLE_SIGN_ON, why);
+    }
+
+    /** Records the first refusals of each hour. */
+    private final class Refusals {
+        private Instant hourBegan = Instant.EPOCH;
+        private long count;
+
+        synchronized void add(String actor, Session.Via via, String why) {
+            Instant now = clock.instant();
+            if (Duration.between(hourBegan, now).abs().toHours() >= 1) {
+                hourBegan = now;
+                count = 0;
+            }
+            if (++count <= REFUSALS_PER_HOUR_MAX) {
+                SignInAudit.this.add(
+                        actor,
+                        "sign-in.refused",
+                        via.word(),
+                        why
+                                + (count < REFUSALS_PER_HOUR_MAX
+                                        ? ""
+                                        : ". Further such refusals of this hour are not recorded"));
+            }
         }
     }
 

@@ -1,16 +1,21 @@
 package dev.trimtab.controller.signin;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
-import dev.trimtab.file.SmallFile;
+import dev.trimtab.operations.status.EmergencySignIns;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -21,10 +26,13 @@ import org.slf4j.LoggerFactory;
  * marks in its state folder and adds those of the others, so none of this needs the store. Marks only expire, so the order in
  * which they arrive does not matter.
  */
-final class SignInMarks {
+final class SignInMarks implements AutoCloseable {
     static final String USED = "used";
     static final String SIGNED_OUT = "signed-out";
     static final String EMERGENCY = "emergency";
+
+    /** How long a controller that stops waits for the disk. */
+    private static final Duration LAST_WRITE_AWAITED = Duration.ofSeconds(3);
 
     private static final Logger LOG = LoggerFactory.getLogger(SignInMarks.class);
 
@@ -40,14 +48,31 @@ final class SignInMarks {
             @JsonProperty("until") long untilSeconds,
             @JsonProperty("note") String note) {}
 
+    /** Replaces a file durably. */
+    interface Disk {
+        void write(Path file, byte[] content) throws IOException;
+    }
+
+    /** No sign-in waits for the disk. One waiting write is enough, because it takes the marks that exist when it begins. */
+    private final ExecutorService writer = new ThreadPoolExecutor(
+            1,
+            1,
+            0,
+            TimeUnit.SECONDS,
+            new ArrayBlockingQueue<>(1),
+            Thread.ofPlatform().daemon().name("sign-in-marks").factory(),
+            new ThreadPoolExecutor.DiscardPolicy());
+
     private final Path file;
+    private final Disk disk;
     private final InstantSource clock;
     private final Consumer<Mark> onNew;
     private volatile Set<Mark> marks = Set.of();
     private volatile Optional<String> trouble = Optional.empty();
 
     /** @param onNew gets each mark that this controller did not have */
-    SignInMarks(Path file, InstantSource clock, Consumer<Mark> onNew) {
+    SignInMarks(Path file, Disk disk, InstantSource clock, Consumer<Mark> onNew) {
+        this.disk = disk;
         this.file = file;
         this.clock = clock;
         this.onNew = onNew;
@@ -67,9 +92,17 @@ final class SignInMarks {
         return List.of(Seal.JSON.readValue(json, Mark[].class));
     }
 
-    /** The marks of a kind that have not expired. Never waits. */
+    /** The marks of a kind that count now. Never waits. */
     Stream<Mark> of(String kind) {
-        return current().filter(mark -> mark.kind().equals(kind));
+        return marks.stream().filter(mark -> mark.kind().equals(kind) && counts(mark));
+    }
+
+    /** A mark from a clock that was ahead does not count, but is kept: when its time comes, its session counts again, too. */
+    private boolean counts(Mark mark) {
+        Duration longest = mark.kind().equals(EMERGENCY)
+                ? EmergencySignIns.SESSION
+                : SignIn.SESSION_LIFE_MAX.plus(SignIn.SECRET_LIFE);
+        return SignIn.lasts(mark.untilSeconds(), longest, clock.instant());
     }
 
     private Stream<Mark> current() {
@@ -95,7 +128,7 @@ final class SignInMarks {
         }
     }
 
-    /** The marks count at once, even if the disk refuses them. */
+    /** The marks count at once, even if the disk hangs or refuses them. */
     synchronized void add(List<Mark> more) {
         long now = clock.instant().getEpochSecond();
         List<Mark> fresh = more.stream()
@@ -107,9 +140,13 @@ final class SignInMarks {
         Set<Mark> all = new HashSet<>(fresh);
         current().forEach(all::add);
         marks = Set.copyOf(all);
-        fresh.forEach(onNew);
+        fresh.stream().filter(this::counts).forEach(onNew);
+        writer.execute(this::write);
+    }
+
+    private void write() {
         try {
-            SmallFile.write(file, json());
+            disk.write(file, json());
             trouble = Optional.empty();
         } catch (IOException refused) {
             trouble =
@@ -119,5 +156,17 @@ final class SignInMarks {
 
     Optional<String> trouble() {
         return trouble;
+    }
+
+    @Override
+    public void close() {
+        writer.shutdown();
+        try {
+            if (!writer.awaitTermination(LAST_WRITE_AWAITED.toMillis(), TimeUnit.MILLISECONDS)) {
+                LOG.warn("The disk has not taken {} yet, so the restart may undo the newest sign-outs", file);
+            }
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+        }
     }
 }

@@ -24,7 +24,7 @@ public record SignInSettings(Optional<Oidc> singleSignOn, Optional<Path> emergen
             new SignInSettings(Optional.empty(), Optional.empty(), Duration.ofHours(12));
 
     /** A person whom the identity provider has removed keeps a session until it ends. */
-    private static final int SESSION_HOURS_MAX = 24;
+    static final int SESSION_HOURS_MAX = 24;
 
     /** Three groups must fit into a cookie. */
     private static final int GROUP_CHARACTERS_MAX = 200;

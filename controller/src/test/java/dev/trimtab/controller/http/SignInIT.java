@@ -1,6 +1,7 @@
 package dev.trimtab.controller.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -15,6 +16,7 @@ import dev.trimtab.secret.EmergencyAccount;
 import io.netty.pkitesting.CertificateBuilder;
 import io.netty.pkitesting.X509Bundle;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.http.HttpRequest;
@@ -281,7 +283,8 @@ class SignInIT extends AgainstRunningApi {
         assertRefused(back(claims -> new PlainJWT(claims.build()).serialize()), "signature");
         assertRefused(backWith(claims -> claims.issuer("https://other.example.com")), "issuer");
         assertRefused(backWith(claims -> claims.audience("other")), "audience");
-        assertRefused(backWith(claims -> claims.audience(List.of("trimtab", "other"))), "audience");
+        assertRefused(
+                backWith(claims -> claims.audience(List.of("trimtab", "other")).claim("azp", "trimtab")), "audience");
         assertRefused(backWith(claims -> claims.claim("azp", "other")), "audience");
         assertRefused(backWith(claims -> claims.claim("nonce", "other")), "nonce");
         assertRefused(backWith(claims -> claims.expirationTime(before)), "expired");
@@ -296,6 +299,70 @@ class SignInIT extends AgainstRunningApi {
         assertRefused(Map.of("code", "x", "state", "other", "pending", back.get("pending")), "another browser");
         pass(Duration.ofMinutes(10));
         assertRefused(back, "longer than 10 minutes");
+    }
+
+    @Test
+    void a_sign_in_causes_one_request_for_a_token_and_stops_no_other() throws Exception {
+        singleSignOn("on-call=operator");
+        Map<String, String> back = back(claims -> "no token");
+        assertRefused(back, "signature");
+
+        provider.asked = "";
+        assertRefused(
+                Map.of("code", "other", "state", back.get("state"), "pending", back.get("pending")), "has failed");
+        assertThat(provider.asked).isEmpty();
+        signedIn(backWith(claims -> claims));
+    }
+
+    @Test
+    void a_sign_out_ends_an_open_event_stream() throws Exception {
+        signedIn(link());
+        HttpResponse<InputStream> stream = client.send(
+                HttpRequest.newBuilder(URI.create(api.url + "/v1/events/stream"))
+                        .header("Authorization", "Bearer " + token)
+                        .build(),
+                HttpResponse.BodyHandlers.ofInputStream());
+        assertThat(stream.statusCode()).isEqualTo(200);
+        try (InputStream events = stream.body()) {
+            assertThat(events.readNBytes(13)).asString().isEqualTo("retry: 3000\n\n");
+            assertThat(send("DELETE", "/v1/session", "").statusCode()).isEqualTo(204);
+            api.journal.accept(Event.of(Event.Type.EMERGENCY_SIGN_IN, api.now.get(), "no longer for this client"));
+
+            assertThatThrownBy(events::read).isInstanceOf(IOException.class);
+        }
+    }
+
+    @Test
+    void sessions_links_and_alarms_from_a_clock_that_was_a_year_ahead_do_not_count() throws Exception {
+        emergencyAccounts(ACCOUNT.line());
+        pass(Duration.ofDays(365));
+        Map<String, String> unused = link();
+        String fromLink = signedIn(link()).path("token").asText();
+        signedIn(emergency(PASSWORD, ""));
+        assertThat(api.signIn.emergencies()).hasSize(1);
+
+        pass(Duration.ofDays(-365));
+        assertThat(api.signIn.emergencies()).isEmpty();
+        assertThat(get("/v1/session").statusCode()).isEqualTo(401);
+        assertThat(api.signIn.session(fromLink)).isEmpty();
+        assertRefused(unused, "clock is ahead");
+
+        pass(Duration.ofDays(365).minusMinutes(5));
+        assertThat(get("/v1/session").statusCode()).as("a small difference").isEqualTo(200);
+        assertThat(api.signIn.emergencies()).hasSize(1);
+    }
+
+    @Test
+    void a_later_line_replaces_the_password_of_an_account_and_is_reported() throws Exception {
+        String newer = EmergencyAccount.newPassword();
+        emergencyAccounts(
+                ACCOUNT.line() + "\n" + EmergencyAccount.of("Safe", newer).line());
+
+        assertRefused(emergency(PASSWORD, ""), "password is wrong");
+        for (int i = 0; i < 6; i++) {
+            signedIn(emergency(newer, ""));
+        }
+        assertThat(get("/readyz").body()).contains("Safe more than once");
     }
 
     @Test
