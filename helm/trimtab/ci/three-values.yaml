@@ -12,7 +12,7 @@ signIn:
     issuer: "https://id.example.com:9443/realms/staff"
     clientId: trimtab
     existingSecret: trimtab-oidc
-    roles: [on-call=operator, staff=viewer]
+    roles: [/on-call=operator, /staff=viewer]
     caConfigMap: trimtab-oidc-ca
   emergencyAccountsSecret: trimtab-emergency
 notifications:

@@ -53,7 +53,7 @@
 {{- end -}}
 {{- $oidc := (.Values.signIn).oidc | default dict -}}
 {{- if and $oidc.issuer (not (and $oidc.clientId $oidc.roles)) -}}
-{{- fail "signIn.oidc.issuer is set: also set signIn.oidc.clientId and signIn.oidc.roles, such as [on-call=operator]" -}}
+{{- fail "signIn.oidc.issuer is set: also set signIn.oidc.clientId and signIn.oidc.roles, such as [/on-call=operator]" -}}
 {{- end -}}
 {{- if and (eq .Values.controller.leadership "local") (gt $replicas 1) -}}
 {{- fail "controller.leadership is local, so each of several controllers would become leader: set it to kubernetes" -}}

@@ -57,7 +57,7 @@ public enum Variable {
             Of.CONTROLLER,
             "list of group=role",
             "",
-            "on-call=operator,staff=viewer",
+            "/on-call=operator,/staff=viewer",
             "the roles of groups; a person without a role is refused"),
     OIDC_GROUPS_CLAIM(
             Of.CONTROLLER, "text", "groups", "realm_access.roles", "the claim of the ID token with the groups"),

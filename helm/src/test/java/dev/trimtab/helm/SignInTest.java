@@ -14,7 +14,7 @@ class SignInTest {
         Rendered.Pod pod = rendered.pod(CONTROLLERS);
 
         assertThat(pod.variable("TRIMTAB_OIDC_ISSUER")).isEqualTo("https://id.example.com:9443/realms/staff");
-        assertThat(pod.variable("TRIMTAB_OIDC_ROLES")).isEqualTo("on-call=operator,staff=viewer");
+        assertThat(pod.variable("TRIMTAB_OIDC_ROLES")).isEqualTo("/on-call=operator,/staff=viewer");
         assertThat(pod.variable("TRIMTAB_OIDC_CLIENT_SECRET_FILE")).isEqualTo("/etc/trimtab/oidc/client-secret");
         assertThat(pod.secretAt("/etc/trimtab/oidc")).isEqualTo("trimtab-oidc");
         assertThat(pod.variable("TRIMTAB_EMERGENCY_ACCOUNTS_FILE")).isEqualTo("/etc/trimtab/emergency/accounts");

@@ -21,9 +21,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * A real Keycloak on loopback, set up as {@code docs/how-to/sign-in.md} says. It sends browsers back to any port and path of
- * 127.0.0.1 and localhost. Its users have the password {@link #PASSWORD}: {@code operator} is in the group {@code on-call}, {@code
- * viewer} in {@code staff}, and {@code outsider} in {@code sales}, which has no role.
+ * A real Keycloak on loopback, set up as {@code docs/how-to/sign-in.md} says. It sends browsers back to {@code /console/callback} at
+ * any port of 127.0.0.1 and localhost, and below the prefix {@code /ops/trimtab} of 127.0.0.1. Its users have the password {@link
+ * #PASSWORD}: {@code operator} is in the group {@code /on-call}, {@code viewer} in {@code /staff}, and {@code outsider} in {@code
+ * /sales}, which has no role.
  */
 final class Keycloak implements AutoCloseable {
     static final String PASSWORD = "a-password-of-the-test";
@@ -107,11 +108,12 @@ final class Keycloak implements AutoCloseable {
                  "users": [%s, %s, %s],
                  "clients": [{
                    "clientId": "trimtab", "secret": "%s", "standardFlowEnabled": true,
-                   "redirectUris": ["http://127.0.0.1/*", "http://localhost/*"],
+                   "redirectUris": ["http://127.0.0.1/console/callback", "http://localhost/console/callback",
+                                    "http://127.0.0.1/ops/trimtab/console/callback"],
                    "attributes": {"pkce.code.challenge.method": "S256"},
                    "protocolMappers": [{
                      "name": "groups", "protocol": "openid-connect", "protocolMapper": "oidc-group-membership-mapper",
-                     "config": {"claim.name": "groups", "full.path": "false", "id.token.claim": "true"}}]}]}
+                     "config": {"claim.name": "groups", "full.path": "true", "id.token.claim": "true"}}]}]}
                 """.formatted(
                         user("operator", "on-call"), user("viewer", "staff"), user("outsider", "sales"), CLIENT_SECRET);
     }
@@ -144,7 +146,7 @@ final class Keycloak implements AutoCloseable {
                 "TRIMTAB_OIDC_CLIENT_SECRET_FILE",
                 secretFile.toString(),
                 "TRIMTAB_OIDC_ROLES",
-                "on-call=operator,staff=viewer");
+                "/on-call=operator,/staff=viewer");
     }
 
     /** Fills in the form as a new browser would, and returns the address to which Keycloak sends it back. */

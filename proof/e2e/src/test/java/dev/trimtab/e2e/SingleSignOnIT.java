@@ -117,7 +117,8 @@ class SingleSignOnIT {
     }
 
     private static JsonNode begin() {
-        return fleet.post(0, "/v1/sign-in/requests", "{\"redirectUri\":\"" + fleet.url(1) + "/console/back\"}", "none");
+        return fleet.post(
+                0, "/v1/sign-in/requests", "{\"redirectUri\":\"" + fleet.url(1) + "/console/callback\"}", "none");
     }
 
     /** What the browser brings back from Keycloak. */
@@ -169,7 +170,7 @@ class SingleSignOnIT {
                         .asText())
                 .contains("sso:viewer is a viewer");
         assertThat(signIn(0, loggedIn("outsider")).path("detail").asText())
-                .contains("none of your groups has a role: sales");
+                .contains("none of your groups has a role: /sales");
     }
 
     @Test
@@ -188,7 +189,7 @@ class SingleSignOnIT {
         assertThat(fleet.leads(1)).isFalse();
         String token = token(signIn(1, Map.of("account", "safe", "password", password, "reason", "Keycloak is dead")));
         assertThat(session("GET", 0, token)).isEqualTo(200);
-        fleet.await("the leader's notification", () -> notified("Keycloak is dead"));
+        fleet.await("the notification", () -> notified("Keycloak is dead"));
         assertThat(fleet.status(0)).contains("Emergency sign-in as emergency:safe: Keycloak is dead");
     }
 
