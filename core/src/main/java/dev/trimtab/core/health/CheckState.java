@@ -100,8 +100,9 @@ record CheckState(
     }
 
     /**
-     * The new probes that count for the present minute. At first sight and after a gap, totals do not say when the probes ran. An
-     * outage that has ended meanwhile does not count: without a verdict on it, it would look like a partial failure that lasts.
+     * The new probes that count for the present minute. At first sight and after a gap, totals do not say when the probes ran.
+     * The newest outage does not count if it has ended: without a verdict on it, it would look like a partial failure that
+     * lasts. Earlier failures count, because a real partial failure has short runs, too.
      */
     private ProbeCounts recent(ReportLines lines, int line, long newestProbeAt, DetectSpec detect) {
         long more = lines.completedTotal(line) - completed;
@@ -114,8 +115,11 @@ record CheckState(
         if (!late || moreFailed == 0 || lines.failedProbes(line) >= detect.fall()) {
             return new ProbeCounts((int) more, (int) moreFailed);
         }
-        int known = (int) Math.min(more, lines.memoryProbes(line));
-        return newest(lines.memory(line), CheckHealth.sinceOutage(lines.memory(line), known, detect.fall()));
+        int results = lines.memory(line);
+        ProbeCounts known = newest(results, (int) Math.min(more, lines.memoryProbes(line)));
+        int since = CheckHealth.sinceOutage(results, known.probes(), detect.fall());
+        int outage = Math.min(known.probes() - since, Integer.numberOfTrailingZeros(~(results >>> since)));
+        return new ProbeCounts(known.probes() - outage, known.failed() - outage);
     }
 
     /** Whether no new probe had a result. A blind probe does not refresh the age of the last result. */

@@ -3,8 +3,11 @@ package dev.trimtab.core.control;
 import static dev.trimtab.core.control.World.A;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.trimtab.core.health.Verdict;
+import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.spec.FailureClass;
 import java.time.Duration;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -37,6 +40,28 @@ class UnseenOutageTest {
         assertThat(world.published().of(A))
                 .as(world.view().decision().because())
                 .isPositive();
+    }
+
+    /** Each failed probe is repeated at once, so a partial failure has runs of two. */
+    @Test
+    void a_partial_failure_during_a_gap_in_the_reports_is_seen_at_once() {
+        world.run(Duration.ofSeconds(50));
+        world.running((loop, interventions, events) -> now -> {});
+        for (int run = 0; run < 4; run++) {
+            world.fail(A, FailureClass.STATUS);
+            world.run(Duration.ofSeconds(1));
+            world.repair(A);
+            world.run(Duration.ofSeconds(4));
+        }
+        world.running((loop, interventions, events) -> loop::runOnce);
+        world.run(Duration.ofSeconds(1));
+
+        Verdict verdict =
+                world.view().decision().verdicts().get(RegionId.DEFAULT).get(A);
+        assertThat(verdict.evidence().halfHour().failed())
+                .as("three runs at three vantages")
+                .isEqualTo(18);
+        assertThat(verdict.state()).isEqualTo(Verdict.State.DEGRADED);
     }
 
     private void outageEndsUnseen(int healthySeconds, int unseenSeconds) {
