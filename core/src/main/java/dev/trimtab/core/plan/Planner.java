@@ -230,13 +230,12 @@ public final class Planner {
                         region,
                         "waiting for a verdict on " + unknown.get() + ": "
                                 + situation.verdict(region, unknown.get()).reason());
-            } else if (situation
-                    .cdns()
-                    .noneMatch(cdn -> !situation.sorryPage(cdn)
-                            && situation.verdict(region, cdn).state().usable())) {
-                note(region, "no target is known to work");
             } else if (GoalShares.takers(situation, region, refused::refuses).isEmpty()) {
-                note(region, "every target that works is drained, excluded or ends");
+                note(
+                        region,
+                        anyWorks(region)
+                                ? "every target that works is drained, excluded or ends"
+                                : "no target is known to work");
             }
         }
         return notes.isEmpty()
@@ -248,6 +247,22 @@ public final class Planner {
                         false,
                         Set.of()))
                 : Optional.empty();
+    }
+
+    /** Whether a first plan waits in some region although a target works there, because none may take users. */
+    public boolean onlyExcludedWork() {
+        return situation.regions().stream()
+                .anyMatch(region -> situation.pin(region).isEmpty()
+                        && anyWorks(region)
+                        && GoalShares.takers(situation, region, Refused.NOTHING::refuses)
+                                .isEmpty());
+    }
+
+    private boolean anyWorks(RegionId region) {
+        return situation
+                .cdns()
+                .anyMatch(cdn -> !situation.sorryPage(cdn)
+                        && situation.verdict(region, cdn).state().usable());
     }
 
     // ---- users who leave a target

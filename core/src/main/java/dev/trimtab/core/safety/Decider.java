@@ -405,7 +405,7 @@ public final class Decider {
                 input.situation());
     }
 
-    /** What a first plan needs: reports, or a target that works when enough networks report. */
+    /** What a first plan needs: reports, or a target that works and may take users. */
     private RuleResult missing(String because) {
         NameSpec name = situation.name();
         int needed = name.quorum().reporting();
@@ -414,6 +414,9 @@ public final class Decider {
                         .flatMap(byCdn -> byCdn.values().stream())
                         .filter(verdict -> name.target(verdict.target().cdn()).isPresent())
                         .allMatch(verdict -> verdict.reporting() >= needed);
+        if (reported && planner.onlyExcludedWork()) {
+            return TargetRules.NEVER_EMPTY.holds(because, "the end of a drain or a veto, or another healthy target");
+        }
         return reported
                 ? TargetRules.ALL_TARGETS_RED.holds(
                         because,

@@ -27,7 +27,7 @@ public final class TargetRules {
     static final SafetyRule NEVER_EMPTY = new SafetyRule(
             "never-empty",
             "a plan without answers for a region that is steered separately",
-            "nothing: this is a bug in Trimtab",
+            "for a first plan, a working target that is not drained or excluded; otherwise this is a bug in Trimtab",
             SafetyRule.Overriding.NEVER,
             TargetRules::neverEmpty);
 

@@ -50,6 +50,10 @@ class ExcludedTargetsTest {
 
         assertThat(bench.offered().holds()).isTrue();
         assertThat(bench.offered().because()).contains("every target that works is drained, excluded or ends");
+        assertThat(bench.offered().heldBy()).hasValueSatisfying(hold -> {
+            assertThat(hold.rule()).isEqualTo("never-empty");
+            assertThat(hold.lifts()).contains("the end of a drain").doesNotContain("probes fail");
+        });
     }
 
     @Test
