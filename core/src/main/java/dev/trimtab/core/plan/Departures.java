@@ -213,9 +213,9 @@ final class Departures {
     enum Recovered {
         /** All of them: otherwise other users have to stay on a failing target or a sorry page. */
         ANY,
-        /** Those that have worked for a while, if users may return to them now. */
+        /** Those that have worked for a while, while returns are open. None with manual failback. */
         ALLOWED,
-        /** Also those that lack only an operator's approval. */
+        /** The same with manual failback. The approval of a return covers only its steps, so these users need their own. */
         IF_APPROVED
     }
 
@@ -227,7 +227,9 @@ final class Departures {
                 && !now.isBefore(mayReturnFrom(to))
                 && (recovered == Recovered.ANY
                         || situation.in(region, to)
-                        || ((recovered == Recovered.ALLOWED ? returns.allowed(region, to) : returns.open())
+                        || (returns.open()
+                                && (recovered == Recovered.IF_APPROVED
+                                        || failback().mode() != FailbackSpec.Mode.MANUAL)
                                 && (situation.rested(region, to) || worksAgain(to)))));
     }
 

@@ -88,9 +88,11 @@ final class GoalMoves {
         Predicate<Plan> worthAWrite = plan -> same.shares().keySet().stream()
                 .anyMatch(region -> !small(region, same.in(region), plan.in(region), limited));
         Plan allowed = relieved(refused, weighted, Recovered.ALLOWED);
-        // The operator approves all users that a full target gives up, not only the first step of a return.
-        boolean asks = failback().mode() == FailbackSpec.Mode.MANUAL && !worthAWrite.test(allowed);
-        Plan plan = asks ? same.inWholeParts(relieved(refused, weighted, Recovered.IF_APPROVED)) : allowed;
+        Plan offered = failback().mode() == FailbackSpec.Mode.MANUAL
+                ? same.inWholeParts(relieved(refused, weighted, Recovered.IF_APPROVED))
+                : allowed;
+        boolean asks = !worthAWrite.test(allowed) && worthAWrite.test(offered);
+        Plan plan = asks ? offered : allowed;
         for (CapacityLimits.Limit limit : limits.exceeded(same)) {
             for (RegionId region : limit.regions()) {
                 if (plan.in(region).of(limit.cdn()) < same.in(region).of(limit.cdn())) {

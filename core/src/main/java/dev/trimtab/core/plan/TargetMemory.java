@@ -127,15 +127,14 @@ public final class TargetMemory {
     }
 
     /**
-     * Whether the users that a target gains are a step of its return. Those of a full or partly failing target are one, too, but
-     * they neither end a hold-down nor replace an approval.
+     * Whether the users that a target gains are a step of its return. Those of a full target neither end a hold-down nor
+     * replace an approval.
      */
     private boolean isStep(RegionId region, CdnId cdn) {
         Planner.Proposal moves = accepted.orElseThrow();
         return switch (moves.why()) {
-            case RETURN -> true;
-            case RELIEF, REBALANCE ->
-                situation.rested(region, cdn) && (moves.begins() || !returns.asksFirst(region, cdn));
+            case RETURN, RELIEF -> true;
+            case REBALANCE -> situation.rested(region, cdn) && (moves.begins() || !returns.asksFirst(region, cdn));
             case FIRST, FAILOVER, OPERATOR -> false;
         };
     }

@@ -11,6 +11,7 @@ import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.safety.Decision;
 import dev.trimtab.core.spec.FailbackSpec;
 import java.time.Duration;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** An edge that has recovered also gets users for other reasons than its return. These moves respect its steps and approvals. */
@@ -101,19 +102,57 @@ class RecoveredEdgeTest {
     }
 
     @Test
-    void users_who_leave_a_partly_failing_edge_begin_no_return_without_approval() {
+    void the_approval_of_a_first_step_does_not_cover_the_users_of_a_full_edge() {
+        bench.name.failback(FailbackSpec.Mode.MANUAL);
+        bench.approves = false;
+        failsAndRecovers(Duration.ofMinutes(30));
+        fullSoonAfterAWrite(6_000);
+        assertThat(offeredBp()).isEqualTo(100);
+
+        bench.approves = true;
+        bench.after(MOMENT);
+        bench.approves = false;
+        bench.after(Duration.ofMinutes(3));
+
+        assertThat(bench.share(A)).isEqualTo(100);
+        assertThat(offeredBp()).isEqualTo(3_600);
+    }
+
+    @Test
+    void a_move_that_only_waits_for_the_next_write_does_not_ask_for_approval() {
+        withThirdEdge();
+        bench.name.failback(FailbackSpec.Mode.MANUAL);
+        bench.approves = false;
+        bench.round();
+        fullSoonAfterAWrite(500);
+
+        assertThat(bench.share(B)).isEqualTo(1_500);
+        assertThat(bench.offered().because()).doesNotContain("approval");
+        bench.after(Duration.ofMinutes(2));
+        assertThat(bench.share(B)).isLessThanOrEqualTo(500);
+    }
+
+    @Test
+    void one_doubtful_round_does_not_stop_a_partial_move_to_a_recovered_edge() {
         bench.name.failback(FailbackSpec.Mode.MANUAL);
         bench.approves = false;
         failsAndRecovers(Duration.ofMinutes(30));
         bench.says(B, State.DEGRADED, 0.1);
         bench.after(MOMENT);
-        int relief = bench.share(A);
-        assertThat(relief).isEqualTo(1_000);
+        assertThat(bench.share(A)).isEqualTo(1_000);
 
-        bench.says(B, State.HEALTHY, 0);
-        bench.after(Duration.ofHours(1));
+        bench.says(A, State.UNKNOWN, 0);
+        bench.after(MOMENT);
+        bench.says(A, State.HEALTHY, 0);
+        bench.after(STEP);
 
-        assertThat(bench.share(A)).isEqualTo(relief);
+        assertThat(bench.share(A)).isGreaterThan(1_000);
+    }
+
+    private void fullSoonAfterAWrite(int limitBp) {
+        bench.changed = Optional.of(new Situation.LastChange(bench.now.minusSeconds(30), Move.REBALANCE));
+        bench.cdn(Specs.edge(B).maxShareBp(limitBp));
+        bench.cdn(Specs.origin(PlanBench.ORIGIN).maxShareBp(1));
     }
 
     private void withThirdEdge() {
