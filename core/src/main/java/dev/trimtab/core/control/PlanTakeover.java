@@ -1,6 +1,7 @@
 package dev.trimtab.core.control;
 
 import dev.trimtab.core.health.Verdict;
+import dev.trimtab.core.intervention.Intervention;
 import dev.trimtab.core.intervention.Interventions;
 import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.RegionId;
@@ -27,7 +28,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Replaces the published plan of a name when the providers hold another one, or can no longer take it. */
 final class PlanTakeover {
@@ -119,9 +120,8 @@ final class PlanTakeover {
     }
 
     /**
-     * Withdraws an accepted plan that no provider has taken, when no provider accepts writes any more, when automation would send
-     * users to a CDN that has failed meanwhile, or when the reason of the plan has passed. The next plan starts from the shares
-     * that are served now.
+     * Withdraws an accepted plan that no provider has taken, when it is outdated or no provider accepts writes any more. The
+     * next plan starts from the shares that are served now.
      */
     private static NameState withoutUndelivered(NameState state, StepInput input) {
         Collection<SyncStatus> statuses = input.records().statuses().values();
@@ -139,17 +139,10 @@ final class PlanTakeover {
         TreeMap<RegionId, Shares> shares = new TreeMap<>(accepted.shares());
         shares.replaceAll((region, any) -> served.orElseThrow().shares(region));
         Plan plan = new Plan(accepted.name(), shares, accepted.reasons());
-        Interventions operators = input.interventions().forPlanOf(input.name(), input.regions());
-        boolean wanted = switch (undelivered.get().move()) {
-            case ESCAPE -> anyVerdict(input, verdict -> mustLeave(verdict, plan, accepted, state, input));
-            case OPERATOR -> anyVerdict(input, verdict -> ordered(verdict, plan, accepted, operators));
-            case FIRST, REBALANCE, RETURN -> true;
-        };
-        boolean withdrawn = !wanted
-                || input.context()
+        boolean withdrawn = input.context()
                         .unwritableProviders()
                         .containsAll(input.name().providers())
-                || anyVerdict(input, verdict -> failsMeanwhile(verdict, plan, accepted, operators));
+                || new Undelivered(plan, undelivered.get(), state.memory().targetStates(), input).outdated();
         if (!withdrawn || plan.sameSharesAs(accepted)) {
             return state;
         }
@@ -173,48 +166,78 @@ final class PlanTakeover {
                         .isPresent();
     }
 
-    private static boolean anyVerdict(StepInput input, Predicate<Verdict> matches) {
-        return input.verdicts().values().stream()
-                .flatMap(byCdn -> byCdn.values().stream())
-                .anyMatch(matches);
-    }
+    /** All changes that wait for a write. Several plans may have been accepted, each on top of the one before. */
+    private record Undelivered(Plan served, Publication accepted, TargetStates states, StepInput input) {
+        /** Whether a failing target would gain users, or one would lose them in an urgent move whose reason has passed. */
+        boolean outdated() {
+            boolean urgent = accepted.move() == Move.ESCAPE || accepted.move() == Move.OPERATOR;
+            List<Verdict> losers = verdicts().filter(one -> gainedBp(one) < 0).toList();
+            boolean wanted = losers.stream().anyMatch(this::mustLeave)
+                    && losers.stream()
+                            .allMatch(one -> mustLeave(one) || gainedBp(one) > -WHOLE_STEP_BP || makesRoom(one));
+            return (urgent && !wanted) || verdicts().anyMatch(one -> gainedBp(one) > 0 && failsUnexpectedly(one));
+        }
 
-    /** Whether a target that fails now would gain users. An operator may pin users to it. */
-    private static boolean failsMeanwhile(Verdict verdict, Plan served, Plan accepted, Interventions operators) {
-        return verdict.state() == Verdict.State.UNHEALTHY
-                && gainedBp(verdict.region(), verdict.target().cdn(), served, accepted) > 0
-                && operators.pinOf(accepted.name(), verdict.region()).isEmpty();
-    }
+        /** An operator who pins users to a target knows only of a fault that is older than the pin. */
+        private boolean failsUnexpectedly(Verdict verdict) {
+            return verdict.state().fails()
+                    && pin(verdict)
+                            .filter(pin -> !pin.claim().since().isBefore(verdict.since()))
+                            .isEmpty();
+        }
 
-    /** Whether a pin or drain that is still in force asks for the change of a target's share. */
-    private static boolean ordered(Verdict verdict, Plan served, Plan accepted, Interventions operators) {
-        RegionId region = verdict.region();
-        CdnId cdn = verdict.target().cdn();
-        return gainedBp(region, cdn, served, accepted) != 0
-                && (operators.pinOf(accepted.name(), region).isPresent()
-                        || operators.drainOf(accepted.name(), region, cdn).isPresent());
-    }
+        private boolean mustLeave(Verdict verdict) {
+            boolean fault = switch (verdict.state()) {
+                case UNHEALTHY -> true;
+                case ORIGIN_FAULT ->
+                    accepted.plan().in(verdict.region()).bp().keySet().stream().anyMatch(this::sorryPage);
+                case HEALTHY, DEGRADED ->
+                    standing(verdict).state() instanceof TargetState.Eased reduced
+                            && reduced.cleanSince().isEmpty();
+                case UNKNOWN -> false;
+            };
+            CdnId cdn = verdict.target().cdn();
+            return fault
+                    || sorryPage(cdn)
+                    || pin(verdict).isPresent()
+                    || operators().drainOf(served.name(), verdict.region(), cdn).isPresent();
+        }
 
-    /** Whether a target would lose users, and these still have a reason to leave it. */
-    private static boolean mustLeave(Verdict verdict, Plan served, Plan accepted, NameState state, StepInput input) {
-        RegionId region = verdict.region();
-        CdnId cdn = verdict.target().cdn();
-        Predicate<CdnId> sorryPage = target -> input.spec().cdn(target).kind() == CdnKind.STATIC;
-        boolean reason = switch (verdict.state()) {
-            case UNHEALTHY -> true;
-            case ORIGIN_FAULT ->
-                input.name().targets().stream()
-                        .map(TargetSpec::cdn)
-                        .anyMatch(sorryPage.and(page -> gainedBp(region, page, served, accepted) > 0));
-            case HEALTHY, DEGRADED ->
-                state.memory().targetStates().of(region, cdn).state() instanceof TargetState.Eased reduced
-                        && reduced.cleanSince().isEmpty();
-            case UNKNOWN -> false;
-        };
-        return gainedBp(region, cdn, served, accepted) < 0 && (reason || sorryPage.test(cdn));
-    }
+        private boolean sorryPage(CdnId cdn) {
+            return input.name().target(cdn).isPresent() && input.spec().cdn(cdn).kind() == CdnKind.STATIC;
+        }
 
-    private static int gainedBp(RegionId region, CdnId cdn, Plan served, Plan accepted) {
-        return accepted.in(region).of(cdn) - served.in(region).of(cdn);
+        /** Whether a target in use gives up users here, and takes those of another region. */
+        private boolean makesRoom(Verdict verdict) {
+            return !standing(verdict).away()
+                    && verdicts().anyMatch(other -> other.target().equals(verdict.target()) && gainedBp(other) > 0);
+        }
+
+        private Optional<Intervention.Pin> pin(Verdict verdict) {
+            return operators()
+                    .pinOf(served.name(), verdict.region())
+                    .filter(pin -> pin.shares().equals(accepted.plan().in(verdict.region())));
+        }
+
+        private Interventions operators() {
+            return input.interventions().forPlanOf(input.name(), input.regions());
+        }
+
+        private StateWithRelapses standing(Verdict verdict) {
+            return states.of(verdict.region(), verdict.target().cdn());
+        }
+
+        private Stream<Verdict> verdicts() {
+            return input.verdicts().values().stream()
+                    .flatMap(byCdn -> byCdn.values().stream())
+                    .filter(verdict ->
+                            input.name().target(verdict.target().cdn()).isPresent());
+        }
+
+        private int gainedBp(Verdict verdict) {
+            CdnId cdn = verdict.target().cdn();
+            return accepted.plan().in(verdict.region()).of(cdn)
+                    - served.in(verdict.region()).of(cdn);
+        }
     }
 }

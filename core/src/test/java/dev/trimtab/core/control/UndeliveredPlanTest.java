@@ -10,6 +10,7 @@ import dev.trimtab.builder.NameSpecBuilder;
 import dev.trimtab.builder.Specs;
 import dev.trimtab.core.intervention.Intervention;
 import dev.trimtab.core.name.CdnId;
+import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.name.Shares;
 import dev.trimtab.core.records.Generation;
 import dev.trimtab.core.spec.Automation;
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.Test;
 /** A plan that the provider has refused is tried again while its reason lasts. */
 class UndeliveredPlanTest {
     private static final CdnId SORRY = new CdnId("sorry");
+    private static final CdnId C = new CdnId("edge-c");
     private static final List<CdnId> PROBED = List.of(A, B, ORIGIN);
 
     private final World world = new World().run(Duration.ofSeconds(10));
@@ -105,6 +107,90 @@ class UndeliveredPlanTest {
 
         assertThat(world.provider.applied())
                 .allSatisfy(set -> assertThat(set.shares().of(A)).isEqualTo(5_000));
+    }
+
+    @Test
+    void a_pin_is_not_written_late_when_its_cdn_has_died_meanwhile() {
+        world.provider.condition(Condition.READ_ONLY);
+        world.interventions()
+                .put(new Intervention.Pin("p1", WWW, Optional.empty(), Shares.inProportion(Map.of(A, 1L)), claim()));
+        world.run(Duration.ofSeconds(5));
+        world.fail(A, FailureClass.STATUS);
+
+        refusesWrites();
+
+        assertThat(world.provider.applied())
+                .allSatisfy(set -> assertThat(set.shares().of(B)).isPositive());
+        assertThat(world.published().of(B)).isEqualTo(Shares.WHOLE);
+    }
+
+    @Test
+    void users_stay_on_a_sorry_page_when_the_origin_has_died_again() {
+        world.with(Specs.cdn(SORRY, CdnKind.STATIC));
+        configure(name -> name.target(SORRY, 0));
+        PROBED.forEach(cdn -> world.fail(cdn, FailureClass.STATUS));
+        world.run(Duration.ofSeconds(150));
+        int writes = world.writes();
+        world.provider.condition(Condition.READ_ONLY);
+        PROBED.forEach(world::repair);
+        world.run(Duration.ofSeconds(30));
+        assertThat(accepted().of(SORRY)).isZero();
+        PROBED.forEach(cdn -> world.fail(cdn, FailureClass.STATUS));
+
+        refusesWrites();
+
+        assertThat(world.provider.applied().subList(writes - 1, world.writes()))
+                .allSatisfy(set -> assertThat(set.shares().of(SORRY)).isEqualTo(Shares.WHOLE));
+    }
+
+    @Test
+    void a_failover_whose_cdn_has_recovered_is_not_written_with_a_partial_move() {
+        withThirdEdge();
+        world.provider.condition(Condition.READ_ONLY);
+        world.with(Specs.edge(A).endsOn(world.now.atZone(ZoneOffset.UTC).toLocalDate()));
+        world.run(Duration.ofSeconds(5));
+        world.fail(C, FailureClass.STATUS);
+        world.run(Duration.ofSeconds(20));
+        assertThat(accepted().of(C)).isZero();
+        world.repair(C);
+
+        refusesWrites();
+
+        assertThat(world.published().of(C)).isGreaterThanOrEqualTo(5_000);
+    }
+
+    @Test
+    void of_two_refused_drains_only_the_one_that_lasts_is_written() {
+        withThirdEdge();
+        world.provider.condition(Condition.READ_ONLY);
+        world.interventions().put(new Intervention.Drain("d1", A, new TreeSet<>(), new TreeSet<>(), claim()));
+        world.interventions().put(new Intervention.Drain("d2", C, new TreeSet<>(), new TreeSet<>(), claim()));
+        world.run(Duration.ofSeconds(5));
+        assertThat(accepted().of(B)).isEqualTo(Shares.WHOLE);
+        int writes = world.writes();
+        world.interventions().end("d2", world.now);
+
+        refusesWrites();
+
+        assertThat(world.published().of(A)).isZero();
+        assertThat(world.provider.applied().subList(writes, world.writes()))
+                .allSatisfy(set -> assertThat(set.shares().of(C)).isGreaterThanOrEqualTo(5_000));
+    }
+
+    private void withThirdEdge() {
+        world.with(Specs.edge(C)).repair(C);
+        world.configure(new TreeMap<>(Map.of(
+                WWW,
+                Specs.from(World.spec(Automation.AUTO).names().get(WWW))
+                        .target(C, 100)
+                        .build())));
+        world.run(Duration.ofMinutes(2));
+        configure(name -> name.target(C, 100));
+        assertThat(world.published().of(C)).isEqualTo(5_000);
+    }
+
+    private Shares accepted() {
+        return world.stored.get(WWW).publication().orElseThrow().plan().in(RegionId.DEFAULT);
     }
 
     private Intervention.Claim claim() {
