@@ -15,6 +15,7 @@ import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.RoutingContext;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -26,6 +27,7 @@ import java.util.stream.Stream;
 
 /** The overview and the list of names. Both need the problems of all names, which take too long for an event loop. */
 final class OverviewRoutes {
+    static final int SHARED_FROM_NAMES = 200;
     private static final Duration USED_FOR = Duration.ofSeconds(1);
 
     /** Reached only when a survey takes seconds, or after a time without requests. */
@@ -42,26 +44,27 @@ final class OverviewRoutes {
      * What is known about all names after one round.
      *
      * @param overview without names; not changed any more
-     * @param troubled names with problems, or with other shares than configured
+     * @param sentence about all names
+     * @param byUrgency all names, each with the key that sorts the most urgent ones first
      */
     private record Survey(
-            RoundView round, JsonObject overview, SortedMap<SteeredName, Integer> errorsBp, Set<SteeredName> troubled) {
-        /** Sorts the most urgent names first. */
-        String urgency(SteeredName name) {
-            return (errorsBp.getOrDefault(name, 0) > 0 ? "0." : troubled.contains(name) ? "1." : "2.") + name.value();
-        }
-    }
+            RoundView round,
+            JsonObject overview,
+            SortedMap<SteeredName, Integer> errorsBp,
+            String sentence,
+            List<Map.Entry<String, NameView>> byUrgency) {}
 
     OverviewRoutes(Vertx vertx, ApiPorts ports, Access access) {
         this.ports = ports;
         this.access = access;
-        this.surveys = new SharedResult<>(vertx, "overview", USED_FOR, AGE_MAX);
+        this.surveys = new SharedResult<>(vertx, "overview", SHARED_FROM_NAMES, USED_FOR, AGE_MAX);
         this.worker = vertx.createSharedWorkerExecutor("name-list", 1);
     }
 
     void overview(RoutingContext request) {
         int limit = ListPage.of(request).limit().orElse(Integer.MAX_VALUE);
-        survey().onSuccess(survey -> send(
+        survey(request, "limit")
+                .onSuccess(survey -> send(
                         request,
                         survey,
                         survey.overview,
@@ -74,28 +77,21 @@ final class OverviewRoutes {
         NameFilter filter = NameFilter.of(request);
         ListPage page = ListPage.of(request);
         boolean byUrgency = "urgency".equals(request.request().getParam("order"));
-        survey().compose(survey -> worker.<Runnable>executeBlocking(
+        survey(request, "order")
+                .compose(survey -> worker.<Runnable>executeBlocking(
                         () -> {
-                            TreeMap<SteeredName, NameView> selected = new TreeMap<>(survey.round.names());
-                            selected.values().removeIf(filter.negate());
-                            ListPage.Part<Map.Entry<String, NameView>> part = page.of(
-                                    selected.entrySet().stream()
-                                            .map(one -> Map.entry(
-                                                    byUrgency
-                                                            ? survey.urgency(one.getKey())
-                                                            : one.getKey().value(),
-                                                    one.getValue()))
-                                            .toList(),
-                                    Map.Entry::getKey,
-                                    Comparator.naturalOrder());
+                            List<Map.Entry<String, NameView>> selected = (byUrgency
+                                            ? survey.byUrgency.stream()
+                                            : survey.round.names().values().stream()
+                                                    .map(name -> Map.entry(
+                                                            name.spec().name().value(), name)))
+                                    .filter(one -> filter.test(one.getValue()))
+                                    .toList();
+                            ListPage.Part<Map.Entry<String, NameView>> part =
+                                    page.of(selected, Map.Entry::getKey, Comparator.naturalOrder());
                             JsonObject head = part.head()
                                     .put("matching", selected.size())
-                                    .put(
-                                            "sentence",
-                                            ActiveProblems.summary(
-                                                    survey.round.with(selected),
-                                                    survey.errorsBp,
-                                                    ports.clock().instant()));
+                                    .put("sentence", sentence(survey, selected));
                             return () -> send(
                                     request,
                                     survey,
@@ -108,6 +104,16 @@ final class OverviewRoutes {
                 .onFailure(request::fail);
     }
 
+    private String sentence(Survey survey, List<Map.Entry<String, NameView>> selected) {
+        if (selected.size() == survey.byUrgency.size()) {
+            return survey.sentence;
+        }
+        TreeMap<SteeredName, NameView> names = new TreeMap<>();
+        selected.forEach(one -> names.put(one.getValue().spec().name(), one.getValue()));
+        return ActiveProblems.summary(
+                survey.round.with(names), survey.errorsBp, ports.clock().instant());
+    }
+
     private static void send(
             RoutingContext request, Survey survey, JsonObject head, String list, Stream<NameView> names) {
         StreamedList.send(
@@ -117,12 +123,21 @@ final class OverviewRoutes {
                 names.map(name -> NameJson.brief(name, survey.errorsBp).json()).iterator());
     }
 
-    private Future<Survey> survey() {
+    /** @param parameter only a request with it accepts a shared result; {@code trimtab status} always gets the newest round */
+    private Future<Survey> survey(RoutingContext request, String parameter) {
         RoundView round = ports.round();
         Instant now = ports.clock().instant();
         StoreState store = ports.store().get();
+        if (request.request().getParam(parameter) == null) {
+            return surveys.fresh(() -> survey(round, store, now));
+        }
         List<Object> basis = List.of(
-                round.spec().digest(), round.lease().isPresent(), store.up(), ActiveProblems.stopped(round, now));
+                round.spec().digest(),
+                round.lease().isPresent(),
+                store.up(),
+                ActiveProblems.stopped(round, now),
+                SharedResult.interventions(round),
+                ports.signIn().emergencies().size());
         return surveys.of(round, basis, () -> survey(round, store, now));
     }
 
@@ -140,10 +155,14 @@ final class OverviewRoutes {
                 ports.vantageInfo());
         Set<SteeredName> troubled = new HashSet<>();
         summary.problems().forEach(problem -> troubled.addAll(problem.affected().names()));
-        round.names().values().stream()
-                .filter(OverviewRoutes::differs)
-                .forEach(name -> troubled.add(name.spec().name()));
-        return new Survey(round, overview, ActiveProblems.errorsBp(round, now), troubled);
+        SortedMap<SteeredName, Integer> errorsBp = ActiveProblems.errorsBp(round, now);
+        List<Map.Entry<String, NameView>> byUrgency = new ArrayList<>();
+        round.names().forEach((name, view) -> {
+            int rank = errorsBp.getOrDefault(name, 0) > 0 ? 0 : troubled.contains(name) || differs(view) ? 1 : 2;
+            byUrgency.add(Map.entry(rank + "." + name.value(), view));
+        });
+        byUrgency.sort(Map.Entry.comparingByKey());
+        return new Survey(round, overview, errorsBp, ActiveProblems.summary(round, errorsBp, now), byUrgency);
     }
 
     /** Providers without weights can never publish the configured shares. */

@@ -1,5 +1,6 @@
 package dev.trimtab.controller.http;
 
+import dev.trimtab.core.intervention.Intervention;
 import dev.trimtab.core.status.RoundView;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -7,9 +8,12 @@ import io.vertx.core.WorkerExecutor;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
@@ -18,9 +22,6 @@ import java.util.function.Supplier;
  * the processor from the control loop. So one thread calculates it, and rests for several times as long as that took.
  */
 final class SharedResult<T> {
-    /** With fewer names, a result takes milliseconds, and each request gets its own. */
-    static final int SHARED_FROM_NAMES = 200;
-
     /** A result is used for this many times as long as it took. */
     static final int REST_FACTOR = 5;
 
@@ -28,6 +29,7 @@ final class SharedResult<T> {
     private static final Duration WORTH_WAITING = Duration.ofMillis(100);
 
     private final WorkerExecutor worker;
+    private final int fromNames;
     private final Duration usedFor;
     private final Duration ageMax;
     private Optional<Known<T>> known = Optional.empty();
@@ -39,11 +41,13 @@ final class SharedResult<T> {
     private record Known<T>(T result, Object basis, Instant at, Duration took) {}
 
     /**
+     * @param fromNames with fewer names, a result takes milliseconds, and each request gets its own
      * @param usedFor a result is used for at least this time
      * @param ageMax up to this age, requests get a result that is due while the next one is calculated
      */
-    SharedResult(Vertx vertx, String thread, Duration usedFor, Duration ageMax) {
+    SharedResult(Vertx vertx, String thread, int fromNames, Duration usedFor, Duration ageMax) {
         this.worker = vertx.createSharedWorkerExecutor(thread, 1);
+        this.fromNames = fromNames;
         this.usedFor = usedFor;
         this.ageMax = ageMax;
     }
@@ -54,8 +58,8 @@ final class SharedResult<T> {
      * @param basis what the result depends on besides the round; when it changes, the old result is not used
      */
     synchronized Future<T> of(RoundView round, Object basis, Supplier<T> calculation) {
-        if (round.names().size() < SHARED_FROM_NAMES) {
-            return worker.executeBlocking(calculation::get, false).<T>map(found -> Objects.requireNonNull(found));
+        if (round.names().size() < fromNames) {
+            return fresh(calculation);
         }
         Optional<Known<T>> usable = known.filter(last -> last.basis.equals(basis)
                 && !round.at().isBefore(last.at)
@@ -70,6 +74,18 @@ final class SharedResult<T> {
         Running<T> next = running.orElseThrow();
         Future<T> result = Future.fromCompletionStage(next.result, Vertx.currentContext());
         return next.basis.equals(basis) ? result : result.compose(other -> of(round, basis, calculation));
+    }
+
+    /** A result for this request alone. */
+    Future<T> fresh(Supplier<T> calculation) {
+        return worker.executeBlocking(calculation::get, false).<T>map(found -> Objects.requireNonNull(found));
+    }
+
+    /** The drains, pins and freezes of a round. A result from before one of them must not be used. */
+    static Set<Intervention> interventions(RoundView round) {
+        Set<Intervention> distinct = Collections.newSetFromMap(new IdentityHashMap<>());
+        round.names().values().forEach(name -> distinct.addAll(name.interventions()));
+        return new HashSet<>(distinct);
     }
 
     /** Early enough that the next result is there before this one is too old. */

@@ -155,7 +155,7 @@ final class TimelineRoutes {
     }
 
     private static Optional<SteeredName> name(AuditEntry entry) {
-        // The subject of a refused retirement is whatever the caller has typed.
+        // One stored entry with another subject must not make the whole timeline fail.
         return entry.action().startsWith("name.")
                         && entry.subject().matches("([a-z0-9_]([a-z0-9_-]{0,61}[a-z0-9_])?\\.)+")
                 ? Optional.of(SteeredName.of(entry.subject()))

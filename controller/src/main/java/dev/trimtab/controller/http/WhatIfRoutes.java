@@ -1,6 +1,5 @@
 package dev.trimtab.controller.http;
 
-import dev.trimtab.core.intervention.Intervention;
 import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.status.NameView;
 import dev.trimtab.core.status.RoundView;
@@ -17,10 +16,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.stream.Collectors;
 
 /** What would happen if a CDN failed now. */
 final class WhatIfRoutes {
+    private static final int SHARED_FROM_NAMES = 3;
     private static final Duration USED_FOR = Duration.ofSeconds(10);
     private static final Duration AGE_MAX = Duration.ofMinutes(2);
 
@@ -32,7 +31,7 @@ final class WhatIfRoutes {
 
     WhatIfRoutes(Vertx vertx, ApiPorts ports) {
         this.ports = ports;
-        this.forecasts = new SharedResult<>(vertx, "what-if", USED_FOR, AGE_MAX);
+        this.forecasts = new SharedResult<>(vertx, "what-if", SHARED_FROM_NAMES, USED_FOR, AGE_MAX);
     }
 
     void answer(RoutingContext request) {
@@ -44,13 +43,7 @@ final class WhatIfRoutes {
         }
         // After a freeze or an outage, an operator must not be told that users would move.
         List<Object> basis = List.of(
-                round.spec().digest(),
-                round.lease().isPresent(),
-                unusable(round),
-                round.names().values().stream()
-                        .flatMap(name -> name.interventions().stream())
-                        .map(Intervention::id)
-                        .collect(Collectors.toSet()));
+                round.spec().digest(), round.lease().isPresent(), unusable(round), SharedResult.interventions(round));
         String note = round.lease().isEmpty() && round.leader().leader().isPresent()
                 ? "This controller does not lead, so it does not know whether the providers accept writes."
                 : "";

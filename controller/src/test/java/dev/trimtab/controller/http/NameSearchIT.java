@@ -130,7 +130,7 @@ class NameSearchIT extends AgainstRunningApi {
 
     @Test
     void the_shared_forecast_ends_with_an_outage() throws Exception {
-        RoundView before = names(SharedResult.SHARED_FROM_NAMES, Rounds.NOW);
+        RoundView before = names(OverviewRoutes.SHARED_FROM_NAMES, Rounds.NOW);
         TreeMap<SteeredName, NameView> failed = new TreeMap<>(before.names());
         NameView out = Rounds.westIsOut().names().get(Rounds.WWW);
         failed.replaceAll((id, name) -> new NameView(
@@ -155,18 +155,19 @@ class NameSearchIT extends AgainstRunningApi {
 
     @Test
     void requests_about_many_names_share_a_result_until_it_is_due() throws Exception {
-        api.view.set(Optional.of(names(SharedResult.SHARED_FROM_NAMES, Rounds.NOW)));
+        api.view.set(Optional.of(names(OverviewRoutes.SHARED_FROM_NAMES, Rounds.NOW)));
         JsonNode first = read("/v1/overview", "?limit=0");
 
-        api.view.set(Optional.of(names(SharedResult.SHARED_FROM_NAMES, Rounds.NOW.plusMillis(250))));
+        api.view.set(Optional.of(names(OverviewRoutes.SHARED_FROM_NAMES, Rounds.NOW.plusMillis(250))));
         assertThat(read("/v1/overview", "?limit=0")).isEqualTo(first);
+        assertThat(read("/v1/overview", "").path("asOf")).as("without a limit").isNotEqualTo(first.path("asOf"));
 
         api.store.set(new StoreState("postgresql", false, Rounds.NOW, "PostgreSQL cannot be used"));
         assertThat(read("/v1/overview", "?limit=0").at("/store/reachable").asBoolean())
                 .isFalse();
 
         Instant later = Rounds.NOW.plusSeconds(21);
-        api.view.set(Optional.of(names(SharedResult.SHARED_FROM_NAMES, later)));
+        api.view.set(Optional.of(names(OverviewRoutes.SHARED_FROM_NAMES, later)));
         await().until(() ->
                 read("/v1/overview", "?limit=0").path("asOf").asText().equals(later.toString()));
     }
