@@ -29,6 +29,7 @@
     <module>dns</module>
     <module>provider</module>
     <module>agent</module>
+    <module>console</module>
     <module>controller</module>
     <module>cli</module>
     <module>demo</module>
@@ -54,6 +55,7 @@
     <bouncycastle.version>1.83</bouncycastle.version>
     <!-- The version that AssertJ asks for. -->
     <bytebuddy.version>1.18.3</bytebuddy.version>
+    <axe.version>4.11.1</axe.version>
     <awaitility.version>4.3.0</awaitility.version>
     <caffeine.version>3.2.2</caffeine.version>
     <dnsjava.version>3.7.1</dnsjava.version>
@@ -67,6 +69,7 @@
     <hikari.version>7.1.0</hikari.version>
     <jdbi.version>3.55.0</jdbi.version>
     <jimfs.version>1.3.1</jimfs.version>
+    <jte.version>3.2.5</jte.version>
     <jspecify.version>1.0.0</jspecify.version>
     <google-dns.version>v1-rev20260219-2.0.0</google-dns.version>
     <json-schema-validator.version>2.0.8</json-schema-validator.version>
@@ -86,6 +89,7 @@
     <re2j.version>1.8</re2j.version>
     <brotli4j.version>1.24.0</brotli4j.version>
     <zstd.version>1.5.7-9</zstd.version>
+    <selenium.version>4.55.0</selenium.version>
     <slf4j.version>2.0.17</slf4j.version>
     <sqlite.version>3.54.1.0</sqlite.version>
     <subethasmtp.version>7.2.0</subethasmtp.version>
@@ -123,6 +127,7 @@
       <dependency><groupId>dev.trimtab</groupId><artifactId>trimtab-operations</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.trimtab</groupId><artifactId>trimtab-operations</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>dev.trimtab</groupId><artifactId>trimtab-agent</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.trimtab</groupId><artifactId>trimtab-console</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.trimtab</groupId><artifactId>trimtab-controller</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.trimtab</groupId><artifactId>trimtab-cli</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.trimtab</groupId><artifactId>trimtab-demo</artifactId><version>${project.version}</version></dependency>
@@ -178,6 +183,9 @@
       <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId><version>${picocli.version}</version></dependency>
       <!-- `trimtab assess`: reads pages as browsers do, whatever is wrong with them; the JDK has no parser for HTML (MIT). -->
       <dependency><groupId>org.jsoup</groupId><artifactId>jsoup</artifactId><version>${jsoup.version}</version></dependency>
+      <!-- The console's templates: compiled to Java, so the compiler checks them, and each value is escaped for its place in the
+           page (Apache-2.0). -->
+      <dependency><groupId>gg.jte</groupId><artifactId>jte-runtime</artifactId><version>${jte.version}</version></dependency>
       <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId><version>${jspecify.version}</version></dependency>
 
       <dependency><groupId>org.junit</groupId><artifactId>junit-bom</artifactId><version>${junit.version}</version><type>pom</type><scope>import</scope></dependency>
@@ -190,6 +198,15 @@
       <dependency><groupId>org.wiremock</groupId><artifactId>wiremock-standalone</artifactId><version>${wiremock.version}</version></dependency>
       <!-- Test only: a real SMTP server with STARTTLS and logins. -->
       <dependency><groupId>com.github.davidmoten</groupId><artifactId>subethasmtp</artifactId><version>${subethasmtp.version}</version></dependency>
+      <!-- Test only: drives the Chromium on the PATH through the console (Apache-2.0). With its path, it downloads nothing. -->
+      <dependency><groupId>org.seleniumhq.selenium</groupId><artifactId>selenium-chrome-driver</artifactId><version>${selenium.version}</version></dependency>
+      <!-- Test only: axe checks each page against WCAG (MPL-2.0). The tests take only its script. -->
+      <dependency>
+        <groupId>com.deque.html.axe-core</groupId><artifactId>selenium</artifactId><version>${axe.version}</version>
+        <exclusions>
+          <exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion>
+        </exclusions>
+      </dependency>
       <!-- Test only: a file system with the limits of Windows. -->
       <dependency><groupId>com.google.jimfs</groupId><artifactId>jimfs</artifactId><version>${jimfs.version}</version></dependency>
       <!-- Test only: the published JSON Schema is judged by somebody else's validator. -->

@@ -23,6 +23,7 @@
     <dependency><groupId>dev.trimtab</groupId><artifactId>trimtab-common</artifactId></dependency>
     <!-- Runs shadow drills with a copy of the control loop in virtual time, and creates their reports. -->
     <dependency><groupId>dev.trimtab</groupId><artifactId>trimtab-sim</artifactId></dependency>
+    <dependency><groupId>dev.trimtab</groupId><artifactId>trimtab-console</artifactId></dependency>
     <dependency><groupId>io.vertx</groupId><artifactId>vertx-core</artifactId></dependency>
     <dependency><groupId>io.vertx</groupId><artifactId>vertx-web</artifactId></dependency>
     <dependency><groupId>com.hazelcast</groupId><artifactId>hazelcast</artifactId></dependency>
@@ -45,6 +46,7 @@
     <dependency><groupId>dev.trimtab</groupId><artifactId>trimtab-store</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <!-- Tests the connection to agents with the real agent. -->
     <dependency><groupId>dev.trimtab</groupId><artifactId>trimtab-agent</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>org.jsoup</groupId><artifactId>jsoup</artifactId><scope>test</scope></dependency>
     <dependency><groupId>com.github.davidmoten</groupId><artifactId>subethasmtp</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>test</scope></dependency>
     <!-- Judges the API's answers by its own contract. -->

@@ -46,6 +46,7 @@ public final class ApiServer implements AutoCloseable {
     private final EnrolRoutes enrolments;
     private final GivenAnswers given;
     private final ApiOperations operations;
+    private final ConsoleConnection console;
     private final LeaderProxy leader;
     private final ApiContract contract = ApiContract.read();
 
@@ -55,6 +56,7 @@ public final class ApiServer implements AutoCloseable {
                 vertx,
                 settings,
                 new CertificateExpiryEvents("api", ports.journal(), ports.metrics()::certificate, ports.clock()));
+        this.console = new ConsoleConnection(vertx, listener);
         this.ports = ports;
         this.access = new Access(settings, ports, contract);
         this.enrolments = new EnrolRoutes(ports);
@@ -84,6 +86,7 @@ public final class ApiServer implements AutoCloseable {
 
     @Override
     public void close() {
+        console.close();
         listener.close();
         leader.close();
     }
@@ -127,6 +130,7 @@ public final class ApiServer implements AutoCloseable {
         router.get("/metrics").handler(this::metrics);
         ApiExchange.blocking(router.get("/runbooks/:page"), Runbooks::answer);
         router.get("/v1/openapi.json").handler(request -> ApiExchange.json(request, 200, contract.json()));
+        console.console(ports.clock()).into(router);
         new StatusRoutes(vertx, ports).into(router);
         enrol(router);
         new SignInRoutes(ports.signIn(), access).withoutToken(router, this::begin);
@@ -134,7 +138,11 @@ public final class ApiServer implements AutoCloseable {
         router.route("/v1/*").handler(ApiExchange.guarded(this::begin));
         operations.serve(router, contract(ApiContract.Operation::streams));
         router.route("/v1/*").handler(TimeoutHandler.create(REQUEST_MILLIS_MAX, 408));
-        leader.serve(router, contract(operation -> operation.reads() && !operation.streams()));
+        leader.serve(
+                router,
+                contract(operation -> operation.reads()
+                        && !operation.streams()
+                        && !operation.id().equals("session")));
         operations.serve(router, contract(operation -> operation.reads() && !operation.streams()));
         // Configurations need a larger size limit than other requests.
         router.post("/v1/config/revisions").handler(BodyHandler.create(false).setBodyLimit(ConfigRoutes.BYTES_MAX));
@@ -142,6 +150,12 @@ public final class ApiServer implements AutoCloseable {
         router.route("/v1/*").handler(ApiExchange::requireJson);
         router.route("/v1/*").handler(BodyHandler.create(false).setBodyLimit(BODY_BYTES_MAX));
         ApiExchange.blocking(router.route("/v1/*"), access::checkLimits);
+        leader.serve(
+                router,
+                contract(operation -> operation
+                        .permission()
+                        .filter(needed -> needed != Caller.Permission.VIEW)
+                        .isPresent()));
         operations.serve(router, contract(operation -> !operation.reads()));
         return router;
     }

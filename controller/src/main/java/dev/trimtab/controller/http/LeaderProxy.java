@@ -6,15 +6,16 @@ import dev.trimtab.link.PinnedKey;
 import dev.trimtab.operations.status.ActiveProblems;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpClient;
 import io.vertx.core.http.HttpClientOptions;
-import io.vertx.core.http.HttpClientRequest;
 import io.vertx.core.http.HttpClientResponse;
 import io.vertx.core.http.PoolOptions;
 import io.vertx.core.http.RequestOptions;
 import io.vertx.core.net.TrustOptions;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
+import java.net.ConnectException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -25,15 +26,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Passes reading requests on to the leader for a client that prefers it: only the leader knows how writes went, and behind a load
- * balancer the client cannot choose. The leader checks the client's token, too.
+ * Passes requests on to the leader for a client that prefers it: only the leader knows how writes went and what a change would do,
+ * and behind a load balancer the client cannot choose. The leader checks the client's token, too.
  */
 final class LeaderProxy implements AutoCloseable {
     /** After this time without an answer from a leader, the next request tries it again. One page makes several requests. */
     static final Duration RETRY_AFTER = Duration.ofSeconds(5);
 
-    private static final int WAIT_MILLIS = 2_000;
-    private static final List<String> ANSWER_HEADERS = List.of("Content-Type", "Cache-Control", "ETag");
+    private static final int WAIT_MILLIS = 3_000;
+
+    /** Just below the limit of the request itself: a change may wait for the store, or run a tabletop drill. */
+    private static final long CHANGE_MILLIS = ApiServer.REQUEST_MILLIS_MAX - 2_000;
+
+    private static final List<String> ANSWER_HEADERS = List.of("Content-Type", "Cache-Control", "ETag", "Location");
     private static final Logger LOG = LoggerFactory.getLogger(LeaderProxy.class);
 
     private final ApiPorts ports;
@@ -61,37 +66,83 @@ final class LeaderProxy implements AutoCloseable {
     }
 
     /** Must be called before the operations get their own functions. */
-    void serve(Router router, Stream<ApiContract.Operation> reads) {
-        reads.forEach(operation -> router.get(operation.route()).handler(request -> answer(operation, request)));
+    void serve(Router router, Stream<ApiContract.Operation> operations) {
+        operations.forEach(operation ->
+                router.route(operation.method(), operation.route()).handler(request -> answer(operation, request)));
     }
 
     /** Sends the leader's answer, or leaves the request to this controller. */
     private void answer(ApiContract.Operation operation, RoutingContext request) {
+        // Only the leader knows which plan waits, so an approval tries even one that was slow a moment ago.
         Optional<PeerControllers.Api> leader = "leader".equals(request.request().getHeader("Prefer"))
-                ? ports.peers().leader().get().filter(api -> !silent(api))
+                ? ports.peers().leader().get().filter(api -> operation.id().equals("approve") || !silent(api))
                 : Optional.empty();
         boolean leads = ports.view().get().flatMap(RoundView::lease).isPresent();
         if (leader.isEmpty() || leads || (operation.id().equals("overview") && !healthyFollower())) {
             request.next();
-            return;
+        } else if (operation.reads()) {
+            read(leader.get(), request);
+        } else {
+            change(leader.get(), request);
         }
-        ask(leader.get(), request).onSuccess(answer -> pass(answer, request)).onFailure(failed -> {
-            silence = Optional.of(new Silence(leader.get(), ports.clock().instant()));
-            LOG.warn(
-                    "The leader at {} did not answer, so this controller answers itself for {} s: {}",
-                    leader.get().address(),
-                    RETRY_AFTER.toSeconds(),
-                    failed.toString());
-            request.next();
-        });
     }
 
-    private static void pass(HttpClientResponse answer, RoutingContext request) {
+    private void read(PeerControllers.Api leader, RoutingContext request) {
+        long waitMillis = WAIT_MILLIS
+                + RequestBody.duration(request.request().getParam("wait", ""))
+                        .orElse(Duration.ZERO)
+                        .toMillis();
+        ask(leader, request, waitMillis)
+                .onSuccess(answer -> passIfGood(answer, request))
+                .onFailure(failed -> {
+                    noteSilence(leader, failed);
+                    request.next();
+                });
+    }
+
+    private void change(PeerControllers.Api leader, RoutingContext request) {
+        ask(leader, request, CHANGE_MILLIS)
+                .onSuccess(answer -> {
+                    // An earlier version does not know sessions.
+                    if (answer.statusCode() == ApiProblem.Code.UNAUTHENTICATED.status()) {
+                        request.next();
+                    } else {
+                        pass(answer, request);
+                    }
+                })
+                .onFailure(failed -> {
+                    noteSilence(leader, failed);
+                    if (failed instanceof ConnectException || ApiExchange.dryRun(request)) {
+                        request.next();
+                    } else {
+                        // The leader may have made the change.
+                        new ApiProblem(
+                                        ApiProblem.Code.REQUEST_TIMEOUT,
+                                        "the leader at " + leader.address() + " did not answer: " + failed.getMessage())
+                                .answer(request.response(), request.normalizedPath());
+                    }
+                });
+    }
+
+    private void noteSilence(PeerControllers.Api leader, Throwable failed) {
+        silence = Optional.of(new Silence(leader, ports.clock().instant()));
+        LOG.warn(
+                "The leader at {} did not answer, so this controller answers itself for {} s: {}",
+                leader.address(),
+                RETRY_AFTER.toSeconds(),
+                failed.toString());
+    }
+
+    private static void passIfGood(HttpClientResponse answer, RoutingContext request) {
         if (answer.statusCode() != 200 && answer.statusCode() != 304) {
             // An earlier version may not know the operation, a parameter or the token. Its refusal costs no time.
             request.next();
-            return;
+        } else {
+            pass(answer, request);
         }
+    }
+
+    private static void pass(HttpClientResponse answer, RoutingContext request) {
         for (String header : ANSWER_HEADERS) {
             Optional.ofNullable(answer.getHeader(header))
                     .ifPresent(value -> request.response().putHeader(header, value));
@@ -121,22 +172,22 @@ final class LeaderProxy implements AutoCloseable {
                         .isPresent();
     }
 
-    private Future<HttpClientResponse> ask(PeerControllers.Api leader, RoutingContext request) {
-        long waitMillis = WAIT_MILLIS
-                + RequestBody.duration(request.request().getParam("wait", ""))
-                        .orElse(Duration.ZERO)
-                        .toMillis();
+    private Future<HttpClientResponse> ask(PeerControllers.Api leader, RoutingContext request, long waitMillis) {
         String query = request.request().query();
         RequestOptions options = new RequestOptions()
+                .setMethod(request.request().method())
                 .setHost(leader.address().getAddress().getHostAddress())
                 .setPort(leader.address().getPort())
                 .setSsl(leader.pin().isPresent())
                 .setURI(request.normalizedPath() + (query == null ? "" : "?" + query))
                 .setIdleTimeout(waitMillis);
-        for (String header : List.of("Authorization", "If-None-Match")) {
+        for (String header : List.of("Authorization", "If-Match", "If-None-Match", "Content-Type", "Idempotency-Key")) {
             request.request().headers().getAll(header).forEach(value -> options.addHeader(header, value));
         }
-        return client.request(options).compose(HttpClientRequest::send).timeout(waitMillis, TimeUnit.MILLISECONDS);
+        Buffer body = Optional.ofNullable(request.body().buffer()).orElseGet(Buffer::buffer);
+        return client.request(options)
+                .compose(sending -> sending.send(body))
+                .timeout(waitMillis, TimeUnit.MILLISECONDS);
     }
 
     @Override

@@ -93,12 +93,22 @@ final class NameJson {
                     .put("cause", verdict.flatMap(Verdict::cause))
                     .put("reason", verdict.map(Verdict::reason).orElse("no verdict yet"))
                     .put("standing", standing(view.targetStates().of(region, cdn)))
+                    .putIfPresent(
+                            "nextStepAt",
+                            nextStep(view, view.targetStates().of(region, cdn).state()))
                     .put("configuredBp", configured.map(shares -> shares.of(cdn)))
                     .put("wantedBp", wanted.map(shares -> shares.of(cdn)))
                     .put("publishedBp", published.map(shares -> shares.of(cdn)))
                     .put("heldBp", held.map(shares -> shares.of(cdn)));
         });
         return new ApiJson().put("region", region).put("targets", targets);
+    }
+
+    /** The earliest time at which users return to a target, or more of them. */
+    private static Optional<Instant> nextStep(NameView view, TargetState state) {
+        return state instanceof TargetState.Returning returning
+                ? Optional.of(returning.steppedAt().plus(view.spec().failback().stepEvery()))
+                : state.returnsAt();
     }
 
     static Optional<Verdict> verdict(NameView view, RegionId region, CdnId cdn) {

@@ -86,7 +86,7 @@ class EvidenceApiIT extends AgainstRunningApi {
                 .hasSize(2);
     }
 
-    private static EvidenceStore.Shown shown(String vantage) {
+    static EvidenceStore.Shown shown(String vantage) {
         CheckId check = new CheckId(
                 new TargetId(Rounds.WWW, new CdnId("west")),
                 new HostName("www.example.com"),

@@ -145,6 +145,40 @@ class FollowerTest {
                 .isPresent();
     }
 
+    private HttpResponse<String> approve(String digest) throws IOException, InterruptedException {
+        return client.send(
+                HttpRequest.newBuilder(URI.create(follower.url + "/v1/names/www.steer.example.com/approvals"))
+                        .headers("Authorization", "Bearer " + RunningApi.TOKEN, "Prefer", "leader")
+                        .header("Content-Type", "application/json")
+                        .POST(HttpRequest.BodyPublishers.ofString("{\"digest\":\"" + digest + "\"}"))
+                        .build(),
+                HttpResponse.BodyHandlers.ofString());
+    }
+
+    @Test
+    void it_passes_a_change_on_and_makes_none_that_the_leader_may_have_received() throws Exception {
+        assertThat(approve(RunningApi.WAITING).statusCode()).isEqualTo(200);
+        assertThat(leader.done).containsExactly("approve " + Rounds.WWW);
+        assertThat(approve("0123456789abcdef").body()).contains("plan-changed");
+
+        try (ServerSocket dying = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            follower.leader.set(Optional.of(
+                    new PeerControllers.Api((InetSocketAddress) dying.getLocalSocketAddress(), Optional.empty())));
+            FutureTask<HttpResponse<String>> answer = new FutureTask<>(() -> approve(RunningApi.WAITING));
+            Thread.startVirtualThread(answer);
+            try (Socket request = dying.accept()) {
+                assertThat(request.getInputStream().read()).isEqualTo('P');
+            }
+
+            assertThat(answer.get().body()).contains("did not answer");
+            assertThat(follower.done).isEmpty();
+        }
+        assertThat(approve(RunningApi.WAITING).statusCode())
+                .as("nothing listens")
+                .isEqualTo(200);
+        assertThat(follower.done).hasSize(1);
+    }
+
     @Test
     void it_answers_itself_what_the_leader_does_not_know_and_goes_on_asking() throws Exception {
         leader.view.set(Optional.of(Rounds.westIsOut().with(new TreeMap<>())));

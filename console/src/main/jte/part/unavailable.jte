@@ -1,0 +1,5 @@
+@import dev.trimtab.console.api.Refusal
+@import dev.trimtab.console.page.Visit
+@param Visit v
+@param Refusal refusal
+<p class="note warn">This cannot be read now: ${v.say(refusal.sentence())}</p>
