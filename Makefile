@@ -13,7 +13,7 @@ STAMP = dist/target/built
 RUNNABLE = dist/target/runnable
 ARCHIVES = dist/target/archives/made
 
-.PHONY: help build test proof demo smoke check format reference sbom clean bench-decide bench-shift bench-noise bench-probe bench-dns footprint soak-reports mutants decisions sim soak chaos what-survives-what test-specs chart-test images packages jar agent-archive release release-native release-check push e2e
+.PHONY: help build test proof demo smoke check format reference screenshots sbom clean bench-decide bench-shift bench-noise bench-probe bench-dns footprint soak-reports mutants decisions sim soak chaos what-survives-what test-specs chart-test images packages jar agent-archive release release-native release-check push e2e
 
 help: ## this list
 	@sed -n 's/^\([a-z0-9-]*\):.*## \(.*\)/  make \1\t\2/p' $(MAKEFILE_LIST) | expand -t 27
@@ -171,6 +171,11 @@ format: ## format all Java sources
 
 reference: ## write the generated reference pages, the configuration's schema, the command's list of API operations, and the chart's table
 	@$(MVN) -q test -pl helm -am -Dtest='PublishedTest,VariableTest,ApiPageTest,OperationTest,ValuesTableTest' -Dsurefire.failIfNoSpecifiedTests=false -Dtrimtab.golden=write -Derrorprone.args=-XepDisableAllChecks
+
+screenshots: ## take the pictures of the console for the documentation, in Chromium (5 minutes)
+	@script/install-test-servers chromium chromium-driver fonts-roboto-unhinted
+	@$(MVN) -q test -pl proof/e2e -am -Dtest=ConsoleIT -Dsurefire.failIfNoSpecifiedTests=false -Derrorprone.args=-XepDisableAllChecks
+	@for picture in outage-phone quiet-desktop name-desktop; do cp proof/e2e/target/screenshots/$$picture.png docs/images/console-$$picture.png; done
 
 sbom: ## create the bill of materials, target/trimtab-sbom.json
 	@script/build validate -Dsbom.phase=validate -pl dist -am

@@ -23,6 +23,8 @@
     <!-- Changes the wall clock of one process. -->
     <dependency><groupId>dev.trimtab</groupId><artifactId>trimtab-chaos</artifactId><version>${project.version}</version><scope>test</scope></dependency>
     <dependency><groupId>org.testcontainers</groupId><artifactId>testcontainers</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>org.seleniumhq.selenium</groupId><artifactId>selenium-chrome-driver</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>com.deque.html.axe-core</groupId><artifactId>selenium</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.trimtab</groupId><artifactId>trimtab-core</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <!-- `make e2e` runs its test without Maven. -->
