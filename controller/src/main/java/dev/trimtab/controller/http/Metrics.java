@@ -67,6 +67,7 @@ public final class Metrics implements EventSink {
     private final SortedMap<String, SortedMap<String, Long>> refused = new ConcurrentSkipListMap<>();
     private volatile ApiPorts.VantageInfo vantageInfo = ApiPorts.VantageInfo.UNKNOWN;
     private volatile DrillStore drills = DrillStore.NONE;
+    private volatile Optional<DrillCoverage> lastCoverage = Optional.empty();
     private final AtomicInteger configGood = new AtomicInteger(1);
     /** Seconds from a plan until the resolvers of all vantages answer with it. */
     private final DistributionSummary propagation = DistributionSummary.builder("trimtab.converge.seconds")
@@ -140,7 +141,9 @@ public final class Metrics implements EventSink {
     private void coverage(RoundView view) {
         List<MultiGauge.Row<?>> passes = new ArrayList<>();
         List<MultiGauge.Row<?>> overdue = new ArrayList<>();
-        for (DrillCoverage.Cell cell : new DrillCoverage(view, drills.all(), view.at()).filled()) {
+        DrillCoverage coverage = new DrillCoverage(view, drills.all(), view.at(), lastCoverage);
+        lastCoverage = Optional.of(coverage);
+        for (DrillCoverage.Cell cell : coverage.filled()) {
             Tags tags = Tags.of("name", cell.name().value(), "kind", cell.kind().word());
             Instant passed = cell.passed().map(DrillRun::requestedAt).orElse(Instant.EPOCH);
             passes.add(row(tags, (double) passed.getEpochSecond()));

@@ -15,6 +15,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.stream.Collectors;
 
 /**
  * Everything that one step of a name depends on, besides its own {@link NameState}.
@@ -41,6 +42,17 @@ public record StepInput(
         Optional<String> approved,
         Optional<Long> fence,
         Instant now) {
+    public StepInput {
+        // A real failure wins in the round of its verdict. The drill itself ends after that round.
+        if (interventions.changeSharesOf(name.name())) {
+            interventions = interventions.during(health.verdicts().values().stream()
+                    .flatMap(byCdn -> byCdn.values().stream())
+                    .filter(verdict -> verdict.state().fails())
+                    .map(verdict -> verdict.target().cdn())
+                    .collect(Collectors.toSet()));
+        }
+    }
+
     /** By region and CDN. */
     SortedMap<RegionId, SortedMap<CdnId, Verdict>> verdicts() {
         return health.verdicts();

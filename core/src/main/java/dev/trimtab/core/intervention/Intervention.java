@@ -27,6 +27,16 @@ public sealed interface Intervention {
     /** Whether it applies to a name. */
     boolean concerns(SteeredName name);
 
+    /** The id of the drill run that it belongs to; empty for an operator's. Its id and its reason both name that run. */
+    default Optional<String> drillRun() {
+        String[] words = claim().reason().split("[ :,]", 3);
+        boolean drill = words.length == 3
+                && words[0].equals("drill")
+                && words[1].startsWith("drill-")
+                && (id() + "-").startsWith(words[1] + "-");
+        return drill ? Optional.of(words[1]) : Optional.empty();
+    }
+
     /** Whether it changes shares. Of the freezes, only one that first sets the configured weights does. */
     default boolean changesShares() {
         return !(this instanceof Freeze freeze) || freeze.scope() == Freeze.Scope.WEIGHTS;

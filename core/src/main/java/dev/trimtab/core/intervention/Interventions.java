@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
@@ -90,6 +91,21 @@ public record Interventions(List<Intervention> active) {
                         weights.get().claim()))));
         all.addAll(active);
         return new Interventions(all);
+    }
+
+    /**
+     * Without those of drills that rely on a failing target. A drill relies on every target that it does not drain.
+     *
+     * @param failing the targets of one name that fail in any region
+     */
+    public Interventions during(Set<CdnId> failing) {
+        if (failing.isEmpty()) {
+            return this;
+        }
+        return new Interventions(active.stream()
+                .filter(one -> one.drillRun().isEmpty()
+                        || (one instanceof Intervention.Drain drain && failing.equals(Set.of(drain.cdn()))))
+                .toList());
     }
 
     /** Names of the safety rules that operators override for a name. */

@@ -233,9 +233,10 @@ final class Departures {
                                 && (situation.rested(region, to) || worksAgain(to)))));
     }
 
-    /** Whether it has not failed for five minutes if users left it. */
+    /** Whether it has not failed for five minutes if users left it after a fault. */
     private boolean worksAgain(CdnId cdn) {
-        return !(situation.state(region, cdn) instanceof TargetState.Out out)
+        return !situation.standing(region, cdn).afterFault()
+                || !(situation.state(region, cdn) instanceof TargetState.Out out)
                 || out.cleanSince()
                         .filter(clean -> !now.isBefore(clean.plus(JUST_LEFT)))
                         .isPresent();
@@ -326,12 +327,13 @@ final class Departures {
     }
 
     /**
-     * From when an edge that users have left may take them back: after it has worked for one TTL, and after five
+     * From when an edge that has failed may take users back: after it has worked for one TTL, and after five
      * minutes in any case. Two CDNs that fail alternately then do not push users back and forth. Users on a sorry page
      * do not wait.
      */
     private Instant mayReturnFrom(CdnId cdn) {
         boolean left = situation.edge(cdn)
+                && situation.standing(region, cdn).afterFault()
                 && situation.weight(region, cdn) > 0
                 && situation.cdns().noneMatch(page -> situation.sorryPage(page) && heldBp(page) > 0);
         if (!left || !(situation.state(region, cdn) instanceof TargetState.Out out)) {

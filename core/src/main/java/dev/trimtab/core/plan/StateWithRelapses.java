@@ -53,7 +53,7 @@ public record StateWithRelapses(TargetState state, TargetState.Relapses relapses
     }
 
     /** Whether users left it because of a fault. After a drain or at a new weight, they come in steps without one. */
-    boolean afterFault() {
+    public boolean afterFault() {
         return switch (state) {
             case TargetState.Out out -> !out.cleanSince().equals(Optional.of(out.since()));
             case TargetState.Eased eased -> true;

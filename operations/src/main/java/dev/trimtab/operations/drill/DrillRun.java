@@ -307,6 +307,14 @@ public record DrillRun(
         });
     }
 
+    /** A copy of a full failover with only its first name, because thousands take much room in the store. */
+    public DrillRun withOneName() {
+        return drill instanceof Drill.FullFailover all
+                ? with(next -> next.drill = new Drill.FullFailover(
+                        List.of(all.name()), all.cdn(), all.regions(), all.ramp(), all.hold(), all.max()))
+                : this;
+    }
+
     /** A changed copy. It has the same revision, unless the change says otherwise. */
     DrillRun with(Consumer<Draft> change) {
         Draft next = new Draft(this);

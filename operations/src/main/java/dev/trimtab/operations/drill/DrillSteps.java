@@ -73,7 +73,7 @@ final class DrillSteps {
 
     /**
      * The claim ends with the run or when no leader renews it, so that users return even if no controller ends the
-     * drill.
+     * drill. {@link Intervention#drillRun} reads the run from the reason.
      */
     private Optional<Intervention.Claim> claim(String step) {
         Instant since = run.since();

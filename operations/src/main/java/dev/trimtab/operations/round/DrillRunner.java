@@ -72,6 +72,7 @@ final class DrillRunner {
     void advance(RoundView round) {
         for (DrillRun stored : drills.all()) {
             if (stored.ended() || stored.real()) {
+                ends.remove(stored.id());
                 continue;
             }
             DrillRun end = ends.get(stored.id());
@@ -81,7 +82,7 @@ final class DrillRunner {
                 store(stored, stored.end(how.by(), how.because(), end.since()), round.at());
                 continue;
             }
-            if (stored.drill().names().size() > FEW_NAMES && !manyNamesDue(stored, round.at())) {
+            if (stored.drill().names().size() > FEW_NAMES && !manyNamesDue(stored, round)) {
                 continue;
             }
             DrillRun next = stored.drill() instanceof Drill.Live drill && stored.running()
@@ -93,9 +94,14 @@ final class DrillRunner {
         }
     }
 
-    private boolean manyNamesDue(DrillRun run, Instant now) {
+    private boolean manyNamesDue(DrillRun run, RoundView round) {
+        Instant now = round.at();
         advancedAt.values().removeIf(at -> now.isBefore(at) || !now.isBefore(at.plus(OTHERS_EVERY)));
-        return advancedAt.putIfAbsent(run.id(), now) == null;
+        // A failing name ignores the drill, which must end before that name recovers and follows it again.
+        return advancedAt.putIfAbsent(run.id(), now) == null
+                || (run.stage().drains()
+                        && round.processed().stream()
+                                .anyMatch(name -> failing(name).isPresent()));
     }
 
     private DrillRun waiting(DrillRun run, Instant now) {
@@ -175,13 +181,9 @@ final class DrillRunner {
     private static Optional<DrillOutcome> failing(NameView seen) {
         return seen.verdicts().values().stream()
                 .flatMap(byCdn -> byCdn.values().stream())
-                .filter(DrillRunner::fails)
+                .filter(verdict -> verdict.state().fails())
                 .findFirst()
                 .map(DrillRunner::superseded);
-    }
-
-    private static boolean fails(Verdict verdict) {
-        return verdict.state() == Verdict.State.UNHEALTHY || verdict.state() == Verdict.State.ORIGIN_FAULT;
     }
 
     private static DrillOutcome superseded(Verdict verdict) {

@@ -43,13 +43,28 @@ public final class DrillCoverage {
     private record Key(SteeredName name, Drill.Kind kind) {}
 
     private final Set<SteeredName> names;
+    /** Id and revision of each run that has passed. */
+    private final List<String> passes;
+
     private final Map<Key, DrillRun> passed;
     private final Map<Key, Instant> next = new HashMap<>();
     private final Map<Key, Instant> owed = new HashMap<>();
 
     public DrillCoverage(RoundView round, List<DrillRun> runs, Instant now) {
+        this(round, runs, now, Optional.empty());
+    }
+
+    /** @param earlier saves the walk over all names of all runs, unless the runs that have passed are others now */
+    public DrillCoverage(RoundView round, List<DrillRun> runs, Instant now, Optional<DrillCoverage> earlier) {
         names = round.spec().names().keySet();
-        passed = newest(runs, DrillCoverage::hasPassed);
+        List<String> present = runs.stream()
+                .filter(run -> !run.real() && hasPassed(run))
+                .map(run -> run.id() + " " + run.revision())
+                .toList();
+        passes = present;
+        passed = earlier.filter(known -> known.passes.equals(present))
+                .map(known -> known.passed)
+                .orElseGet(() -> newest(runs, DrillCoverage::hasPassed));
         for (DrillTemplate template : round.spec().drills()) {
             template.schedule().ifPresent(schedule -> expect(template, schedule, round, now));
         }

@@ -138,11 +138,12 @@ public final class ScheduledDrill {
     /** A run that was just requested, as one that has ended without a start. It is still the first revision. */
     public static DrillRun skipped(DrillRun run, String why) {
         String because = "skipped: " + why;
-        return run.shown(
-                run.before(),
-                run.during(),
-                DrillMeasurements.NOTHING,
-                List.of(new DrillRun.Entry(run.requestedAt(), because)),
-                new DrillOutcome(DrillOutcome.By.REFUSED, because));
+        return run.withOneName()
+                .shown(
+                        run.before(),
+                        run.during(),
+                        DrillMeasurements.NOTHING,
+                        List.of(new DrillRun.Entry(run.requestedAt(), because)),
+                        new DrillOutcome(DrillOutcome.By.REFUSED, because));
     }
 }

@@ -557,6 +557,7 @@ final class Blockers {
                 name.publication().map(published -> published.plan().in(region)).orElseThrow();
         for (CdnId cdn : usable) {
             if (planned.of(cdn) == 0
+                    && name.targetStates().of(region, cdn).afterFault()
                     && name.targetStates().of(region, cdn).state() instanceof TargetState.Out out
                     && out.cleanSince().isPresent()) {
                 Instant clean = out.cleanSince().get();
@@ -634,12 +635,10 @@ final class Blockers {
         if (intervention.id().equals(Intervention.Freeze.STORE_UNREAD)) {
             return new Remedy.Runbook("store-away");
         }
-        String reason = intervention.claim().reason();
-        String run = reason.startsWith("drill ")
-                ? reason.substring("drill ".length()).split("[:,]", 2)[0]
-                : "";
-        boolean drill = !run.isEmpty() && (intervention.id() + "-").startsWith(run + "-");
-        return drill ? new Remedy.AbortDrill(run, condition) : new Remedy.End(intervention, condition);
+        return intervention
+                .drillRun()
+                .<Remedy>map(run -> new Remedy.AbortDrill(run, condition))
+                .orElseGet(() -> new Remedy.End(intervention, condition));
     }
 
     private String displayName() {

@@ -13,8 +13,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.trimtab.builder.Specs;
 import dev.trimtab.core.control.World;
 import dev.trimtab.core.intervention.Intervention;
+import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.SteeredName;
 import dev.trimtab.core.spec.FailureClass;
+import dev.trimtab.core.spec.NameSpec;
 import dev.trimtab.operations.drill.Drill;
 import dev.trimtab.operations.drill.DrillCommands;
 import dev.trimtab.operations.drill.DrillCommands.Answer;
@@ -22,13 +24,20 @@ import dev.trimtab.operations.drill.DrillLimits;
 import dev.trimtab.operations.drill.DrillRun;
 import dev.trimtab.operations.drill.DrillRun.Stage;
 import dev.trimtab.operations.drill.DrillRun.Verdict;
+import dev.trimtab.operations.schedule.DrillCoverage;
+import dev.trimtab.operations.schedule.ScheduledDrill;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What each kind of drill does to users. */
 class DrillKindsTest {
@@ -55,17 +64,91 @@ class DrillKindsTest {
         assertThat(names).allMatch(name -> drilled.shares(name).of(A) == 5_000);
     }
 
-    @Test
-    void a_real_failure_ends_a_full_failover_of_many_names_within_seconds() {
-        List<SteeredName> names = drilled.names(101);
+    @ParameterizedTest
+    @CsvSource({"1, true", "1, false", "101, true"})
+    void a_real_failure_ends_a_full_failover_in_the_round_of_its_verdict(int count, boolean origin) {
+        if (!origin) {
+            withoutOrigin();
+        }
+        List<SteeredName> names = drilled.names(count);
         drilled.start(new Drill.FullFailover(names, A, EVERYWHERE, Duration.ZERO, HOLD, MAX));
         drilled.until(Stage.HOLDING);
+        world.run(Duration.ofMillis(500));
+        int writes = world.provider.applied().size();
 
-        world.fail(B, FailureClass.STATUS);
+        failUntilVerdict(B);
+
+        assertThat(drilled.ending())
+                .startsWith("SUPERSEDED: a real failure has priority")
+                .contains("edge-b");
+        assertThat(names).allMatch(name -> drilled.shares(name).of(A) == 10_000);
         world.run(Duration.ofSeconds(10));
+        assertThat(world.provider.applied().stream().skip(writes))
+                .isNotEmpty()
+                .allMatch(records -> records.shares().of(A) == 10_000);
+    }
+
+    @Test
+    void a_real_failure_overrides_the_pins_of_a_ramp_in_the_round_of_its_verdict() {
+        drilled.start(new Drill.LiveDrain(WWW, A, EVERYWHERE, RAMP, HOLD, MAX));
+        drilled.until(Stage.DRAINING);
+        world.run(Duration.ofSeconds(6));
+
+        failUntilVerdict(B);
 
         assertThat(drilled.ending()).startsWith("SUPERSEDED");
-        assertThat(names).allMatch(name -> drilled.shares(name).of(B) == 0);
+        assertThat(drilled.shares(WWW).of(A)).isEqualTo(10_000);
+    }
+
+    @Test
+    void only_an_operators_drain_outlasts_a_failure_and_its_end_frees_the_cdn_at_once() {
+        withoutOrigin();
+        Intervention.Claim claim = new Intervention.Claim(
+                "ops", "drill drain: by hand", world.now, world.now.plusSeconds(3600), new TreeSet<>());
+        world.interventions().put(new Intervention.Drain("drain-1", A, new TreeSet<>(), EVERYWHERE, claim));
+        world.run(Duration.ofSeconds(10));
+        failUntilVerdict(B);
+        assertThat(drilled.shares(WWW).of(A)).isZero();
+
+        world.interventions().end("drain-1", world.now);
+        world.run(Duration.ofMillis(250));
+
+        assertThat(drilled.shares(WWW).of(A)).isEqualTo(10_000);
+    }
+
+    @Test
+    void a_skipped_full_failover_keeps_one_name() {
+        List<SteeredName> names = List.of(WWW, SteeredName.of("shop.steer.example.com"));
+        DrillRun run =
+                drilled.requested(new Drill.FullFailover(names, A, EVERYWHERE, RAMP, HOLD, MAX), DrillLimits.USUAL);
+
+        assertThat(ScheduledDrill.skipped(run, "a sale").drill().names()).containsExactly(WWW);
+    }
+
+    private void withoutOrigin() {
+        NameSpec www = world.view().spec();
+        world.configure(new TreeMap<>(Map.of(
+                WWW,
+                Specs.name(WWW)
+                        .ttl(www.ttl())
+                        .target(A, 50)
+                        .target(B, 50)
+                        .providers(List.of(World.DNS))
+                        .detect(www.detect())
+                        .failback(Duration.ofSeconds(10), Duration.ofMinutes(2), Duration.ofSeconds(5))
+                        .limits(www.limits())
+                        .automation(www.automation())
+                        .build())));
+        world.run(Duration.ofSeconds(10));
+    }
+
+    private void failUntilVerdict(CdnId cdn) {
+        world.fail(cdn, FailureClass.STATUS);
+        Instant latest = world.now.plusSeconds(3);
+        while (world.view().states(cdn).stream().noneMatch(state -> state.fails())) {
+            assertThat(world.now).isBefore(latest);
+            world.run(Duration.ofMillis(250));
+        }
     }
 
     @Test
@@ -98,7 +181,10 @@ class DrillKindsTest {
         drilled.until(Stage.HOLDING);
         assertThat(world.published()).hasToString("edge-a 49 %, edge-b 49 %, origin 2 %");
 
+        DrillCoverage earlier = new DrillCoverage(drilled.round(), drilled.drills.all(), world.now);
         drilled.until(Stage.ENDED);
+        assertThat(new DrillCoverage(drilled.round(), drilled.drills.all(), world.now, Optional.of(earlier)).filled())
+                .hasSize(1);
         assertThat(world.published()).hasToString("edge-a 50 %, edge-b 50 %");
         assertThat(drilled.run().verdict()).contains(Verdict.PASSED);
     }
