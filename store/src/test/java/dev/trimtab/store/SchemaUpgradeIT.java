@@ -38,7 +38,7 @@ class SchemaUpgradeIT {
     Path folder;
 
     @ParameterizedTest
-    @ValueSource(strings = {"1", "2", "3", "4", "5", "6", "7", "8"})
+    @ValueSource(strings = {"1", "2", "3", "4", "5", "6", "7", "8", "9"})
     void sqlite_from_every_schema(String version) throws Exception {
         SQLiteDataSource source = new SQLiteDataSource();
         source.setUrl("jdbc:sqlite:" + folder.resolve("trimtab.db"));
@@ -47,7 +47,7 @@ class SchemaUpgradeIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"1", "2", "3", "4", "5", "6", "7", "8"})
+    @ValueSource(strings = {"1", "2", "3", "4", "5", "6", "7", "8", "9"})
     void postgresql_from_every_schema(String version) throws Exception {
         try (PostgresServer server = PostgresServer.start()) {
             StoreAddress.Postgres address = PostgresStoreIT.freshDatabase(server);
