@@ -115,6 +115,11 @@ record MeasuredCurve(String run, Instant requestedAt, List<Convergence.Point> po
         return script.followedAs(follow, sentence());
     }
 
+    /** The time until 95 % of the resolvers followed. */
+    Optional<Duration> followed() {
+        return Convergence.reached(points, 95);
+    }
+
     String sentence() {
         return "resolvers follow as measured in drill run " + run + ": "
                 + Stream.of(50, 95)

@@ -51,9 +51,11 @@ final class WhatIfCommand extends OfflineCommand {
     ExitCode run(PrintWriter out, PrintWriter err) {
         ConfigResult.Good read = PolicyFromConfiguration.reading(file, err);
         read.warnings().forEach(err::println);
-        Optional<String> resolvers = curves.curve(this, err).map(MeasuredCurve::sentence);
+        Optional<MeasuredCurve> resolvers = curves.curve(this, err);
         List<WhatIf.Row> rows = rows(read.spec()).stream()
-                .map(row -> resolvers.map(row::whenMoved).orElse(row))
+                .map(row -> resolvers
+                        .map(curve -> row.whenMoved(curve.followed(), curve.sentence()))
+                        .orElse(row))
                 .toList();
         print(rows, Output.of(options, command));
         return ExitCode.OK;

@@ -73,7 +73,12 @@ class MeasuredCurveTest {
 
         CommandResult result = CommandResult.of("whatif", "--config", config, "--drill", file(SLOW));
 
-        assertThat(result.out().lines().filter(line -> line.contains(SAID))).hasSize(2);
+        assertThat(result.out().lines().filter(line -> line.contains(SAID)))
+                .hasSize(2)
+                .allMatch(line -> line.contains("users have moved after 15 min"));
+        assertThat(CommandResult.of("whatif", "--config", config, "--drill", file(SLOW), "-o", "json")
+                        .out())
+                .containsPattern("\"settledAfterSeconds\" ?: ?900");
         assertThat(CommandResult.of("whatif", "--config", config).out()).doesNotContain("measured");
     }
 

@@ -13,6 +13,7 @@ import dev.trimtab.core.spec.CdnSpec;
 import dev.trimtab.core.spec.NameSpec;
 import dev.trimtab.core.spec.Spec;
 import dev.trimtab.core.spec.TargetSpec;
+import dev.trimtab.operations.drill.DrillResults;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -60,7 +61,7 @@ public final class WhatIf {
      *
      * @param course shares by region, from before the failure to after it
      * @param heldBy the safety rule that blocked the plan when the failure began; empty when none did
-     * @param settledAfter when the shares stopped changing
+     * @param settledAfter when the shares stopped changing, or after {@link #whenMoved} when resolvers had followed them
      * @param restoredAfter time from the end of the failure until the shares were as before; empty when this took more
      *     than a day or needs an operator
      * @param notes further remarks
@@ -73,13 +74,22 @@ public final class WhatIf {
             Optional<Duration> settledAfter,
             Optional<Duration> restoredAfter,
             List<String> notes) {
-        /** A copy with a remark on moved users; the same row when the failure moves none. */
-        public Row whenMoved(String note) {
+        /**
+         * A copy that waits for resolvers; the same row when the failure moves no users.
+         *
+         * @param followed time that resolvers need after the last change; empty when it is unknown
+         * @param source where that time is from
+         */
+        public Row whenMoved(Optional<Duration> followed, String source) {
             if (course.atOnce().equals(course.before()) && course.settled().equals(course.before())) {
                 return this;
             }
+            Optional<Duration> moved = followed.map(settledAfter.orElse(Duration.ZERO)::plus);
+            String note = moved.map(after -> "users have moved after " + DrillResults.text(after) + "; ")
+                            .orElse("")
+                    + source;
             List<String> more = Stream.concat(notes.stream(), Stream.of(note)).toList();
-            return new Row(name, failure, course, heldBy, settledAfter, restoredAfter, more);
+            return new Row(name, failure, course, heldBy, moved.or(() -> settledAfter), restoredAfter, more);
         }
     }
 
