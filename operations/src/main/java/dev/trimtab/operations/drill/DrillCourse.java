@@ -161,7 +161,7 @@ public final class DrillCourse {
         if (run.pause().isPresent() || now.isBefore(run.since().plus(drill.hold()))) {
             return run;
         }
-        return run.with(next -> next.measured = next.measured.movedUntil(seen.sample()))
+        return run.with(next -> next.measured = next.measured.movedUntil(seen.sample(), drill.leavesCdn()))
                 .end(By.COMPLETED, "held for " + drill.hold().toSeconds() + " s; users return now", now);
     }
 

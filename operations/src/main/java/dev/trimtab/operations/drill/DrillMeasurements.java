@@ -149,12 +149,16 @@ public record DrillMeasurements(
         });
     }
 
-    /** A copy with the change of the CDN's part of all requests from the first sample to this one. */
-    DrillMeasurements movedUntil(Sample last) {
+    /**
+     * A copy with the change of the CDN's part of all requests from the first sample to this one.
+     *
+     * @param leaves whether the CDN should lose users; a change in the other direction counts as none
+     */
+    DrillMeasurements movedUntil(Sample last, boolean leaves) {
         return with(next -> next.movedBp = samples.stream()
                 .findFirst()
                 .flatMap(Sample::requestsBp)
-                .flatMap(first -> last.requestsBp().map(bp -> Math.abs(first - bp))));
+                .flatMap(first -> last.requestsBp().map(bp -> Math.max(0, leaves ? first - bp : bp - first))));
     }
 
     /** A changed copy. */

@@ -51,7 +51,17 @@ public final class FailoverCourse {
     private static final DateTimeFormatter ID_TIME =
             DateTimeFormatter.ofPattern("uuuuMMdd-HHmmss", Locale.ROOT).withZone(ZoneOffset.UTC);
 
+    /** Begins an entry of the timeline. Stored runs are searched for it. */
+    private static final String RECONFIGURED = "the configuration changed from ";
+
     private FailoverCourse() {}
+
+    /** The changes of the configuration during a real failover. */
+    public static List<DrillRun.Entry> configurationChanges(DrillRun run) {
+        return run.timeline().stream()
+                .filter(entry -> entry.sentence().startsWith(RECONFIGURED))
+                .toList();
+    }
 
     /** The run that a failure of this CDN continues; empty when it needs a new one. */
     public static Optional<DrillRun> continued(Collection<DrillRun> runs, CdnId cdn, Instant now) {
@@ -175,7 +185,7 @@ public final class FailoverCourse {
                         && !known.interventions().contains(one.id()))
                 .forEach(one -> run.note(now, one.id() + ": " + one.sentence()));
         if (!known.configuration().equals(seen.configuration())) {
-            run.note(now, "the configuration changed from " + known.configuration() + " to " + seen.configuration());
+            run.note(now, RECONFIGURED + known.configuration() + " to " + seen.configuration());
         }
         SortedSet<RegionId> regions = new TreeSet<>();
         if (!known.regions().isEmpty() && !seen.regions().isEmpty()) {
@@ -253,7 +263,7 @@ public final class FailoverCourse {
         if (dns.cachesExpired(now)
                 && sample.requestsBp().isPresent()
                 && (news || run.measured.movedBp().isEmpty())) {
-            run.measured = run.measured.movedUntil(sample);
+            run.measured = run.measured.movedUntil(sample, true);
         }
     }
 
@@ -283,16 +293,32 @@ public final class FailoverCourse {
         } else if (run.stage != Stage.RESTORING
                 && seen.works()
                 && seen.waiting().isEmpty()) {
-            reach(run, Stage.RESTORING, now, cdn + " no longer fails");
+            reach(
+                    run,
+                    Stage.RESTORING,
+                    now,
+                    seen.degraded() ? "no users have to leave " + cdn + " now" : cdn + " no longer fails");
         }
         Optional<Instant> held = seen.dns().heldAt();
         if (run.stage == Stage.RESTORING && seen.settled() && held.isPresent()) {
             Duration restored = DrillCourse.between(run.since, held.get());
-            String sentence = cdn + " works and has its users again";
+            String sentence = cdn
+                    + (seen.degraded() ? " still fails partly" : " works")
+                    + (stayed(run.measured) ? " and has kept its users" : " and has its users again");
             run.measured = run.measured.with(next -> next.restored = Optional.of(restored));
             run.outcome = run.outcome.or(() -> Optional.of(new DrillOutcome(By.COMPLETED, sentence)));
             reach(run, Stage.ENDED, now, sentence);
         }
+    }
+
+    /** Whether the CDN never had fewer users than now. The first sample is left out, because it covers only one name. */
+    private static boolean stayed(DrillMeasurements measured) {
+        List<Sample> samples = measured.samples();
+        return measured.decided().isEmpty()
+                && samples.stream()
+                        .skip(1)
+                        .allMatch(
+                                sample -> sample.shareBp() >= samples.getLast().shareBp());
     }
 
     private static void reach(DrillRun.Draft run, Stage stage, Instant now, String sentence) {

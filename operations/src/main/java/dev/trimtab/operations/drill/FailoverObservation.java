@@ -18,10 +18,11 @@ import java.util.SortedSet;
  * @param moves the names that have left the CDN, or reduced its share, at all providers since the last observation
  * @param waiting for how long users of a name have been on the failing CDN; empty when none are
  * @param reduced whether the CDN keeps a part of its users, because it fails only partly
- * @param works whether the CDN is known to work again
+ * @param degraded whether it fails partly now
+ * @param works whether the CDN is known to work well enough for its users
  * @param settled whether it also has its users again
  * @param exposures those that last now
- * @param approvers who has approved a failover, or made it with a drain, since the last observation
+ * @param approvers who has approved a failover, or made it with a drain or a pin, since the last observation
  * @param configuration its digest
  */
 public record FailoverObservation(
@@ -31,6 +32,7 @@ public record FailoverObservation(
         List<Move> moves,
         Optional<Duration> waiting,
         boolean reduced,
+        boolean degraded,
         boolean works,
         boolean settled,
         List<Exposure> exposures,

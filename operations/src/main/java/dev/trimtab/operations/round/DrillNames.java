@@ -72,7 +72,7 @@ record DrillNames(RoundView round, Drill.Live drill, List<NameView> names) {
                         .max(Duration::compareTo)
                         .orElseThrow(),
                 names.stream().anyMatch(name -> name.states(drill.cdn()).contains(Verdict.State.UNHEALTHY)),
-                sample(),
+                sample(run),
                 trouble);
     }
 
@@ -129,7 +129,7 @@ record DrillNames(RoundView round, Drill.Live drill, List<NameView> names) {
         return all;
     }
 
-    private DrillMeasurements.Sample sample() {
+    private DrillMeasurements.Sample sample(DrillRun run) {
         return new DrillMeasurements.Sample(
                 round.at(),
                 (int) Math.round(names.stream()
@@ -137,7 +137,7 @@ record DrillNames(RoundView round, Drill.Live drill, List<NameView> names) {
                         .mapToInt(region -> region.getValue().of(drill.cdn()))
                         .average()
                         .orElse(0)),
-                requestsBp(round, drill.cdn(), names),
+                run.real() ? requestsBp(round, drill.cdn()) : requestsBp(round, drill.cdn(), names),
                 targets(CdnKind.ORIGIN)
                         .flatMap(origin -> round.signals().of(origin).requests() instanceof Reading.Known(double rps)
                                 ? Stream.of(Math.round(rps))
@@ -145,11 +145,21 @@ record DrillNames(RoundView round, Drill.Live drill, List<NameView> names) {
                         .reduce(Long::sum));
     }
 
+    /** A CDN's part of the requests to the edges of all its names. The names that a failure has hit change over time. */
+    static Optional<Integer> requestsBp(RoundView round, CdnId cdn) {
+        return requestsBp(
+                round,
+                cdn,
+                round.names().values().stream()
+                        .filter(name -> name.spec().target(cdn).isPresent())
+                        .toList());
+    }
+
     /**
      * A CDN's part of the requests to all edges of some names. Empty for an origin: its requests include the cache misses of
      * the edges.
      */
-    static Optional<Integer> requestsBp(RoundView round, CdnId cdn, List<NameView> names) {
+    private static Optional<Integer> requestsBp(RoundView round, CdnId cdn, List<NameView> names) {
         return round.signals()
                 .requestShareBp(cdn, targets(round, names, CdnKind.EDGE).toList());
     }

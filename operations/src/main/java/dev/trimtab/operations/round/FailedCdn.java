@@ -37,9 +37,6 @@ import java.util.TreeSet;
 
 /** One failure of a CDN: its run, and the names that it has hit. Used by one thread at a time. */
 final class FailedCdn {
-    /** Begins the id of each drill, which its drain has too. */
-    private static final String DRILL_ID_PREFIX = "drill-";
-
     private final CdnId cdn;
     private final Map<SteeredName, Hit> hits = new LinkedHashMap<>();
     private final SortedSet<String> approvers = new TreeSet<>();
@@ -137,8 +134,17 @@ final class FailedCdn {
     private static Optional<Intervention.Drain> drain(NameView name, RegionId region, CdnId cdn) {
         return new Interventions(name.interventions())
                 .drainOf(name.spec().name(), region, cdn)
-                .filter(drain ->
-                        name.decision().move() == Move.OPERATOR && !drain.id().startsWith(DRILL_ID_PREFIX));
+                .filter(drain -> name.decision().move() == Move.OPERATOR
+                        && drain.drillRun().isEmpty());
+    }
+
+    /** The operator's pin that takes all users from the CDN with this decision. */
+    private static Optional<Intervention.Pin> pin(NameView name, RegionId region, CdnId cdn) {
+        return new Interventions(name.interventions())
+                .pinOf(name.spec().name(), region)
+                .filter(pin -> name.decision().move() == Move.OPERATOR
+                        && pin.shares().of(cdn) == 0
+                        && pin.drillRun().isEmpty());
     }
 
     private static boolean hadUsers(NameView name, RegionId region, CdnId cdn) {
@@ -187,12 +193,14 @@ final class FailedCdn {
         if (!waits(name, verdict)) {
             return;
         }
-        Optional<Intervention.Drain> drain = drain(name, region, cdn);
-        drain.ifPresent(by -> approvers.add(by.claim().actor()));
+        Optional<Intervention.Claim> operator = drain(name, region, cdn)
+                .map(Intervention::claim)
+                .or(() -> pin(name, region, cdn).map(Intervention::claim));
+        operator.ifPresent(by -> approvers.add(by.actor()));
         if (hit.waiting.isEmpty()) {
             boolean unhealthy = verdict.state() == Verdict.State.UNHEALTHY;
-            // In mode observe, the drain is the first news of a failure that users have had since the verdict.
-            hit.waiting = Optional.of(first && unhealthy && drain.isPresent() ? verdict.since() : now);
+            // In mode observe, the drain or pin is the first news of a failure that users have had since the verdict.
+            hit.waiting = Optional.of(first && unhealthy && operator.isPresent() ? verdict.since() : now);
             hit.tolerated = first && !unhealthy ? between(verdict.since(), now) : Duration.ZERO;
         }
     }
@@ -260,6 +268,7 @@ final class FailedCdn {
                         .min(Instant::compareTo)
                         .map(since -> between(since, round.at())),
                 names.stream().anyMatch(this::reduced),
+                names.stream().anyMatch(this::degraded),
                 settled || (!dns.fails() && names.stream().allMatch(this::works)),
                 settled,
                 settled ? List.of() : exposures(round, names, dns.publishedAt()),
@@ -305,6 +314,10 @@ final class FailedCdn {
 
     private boolean usable(NameView name, RegionId region) {
         return state(name, region).usable();
+    }
+
+    private boolean degraded(NameView name) {
+        return hitOf(name).regions.stream().anyMatch(region -> state(name, region) == Verdict.State.DEGRADED);
     }
 
     private boolean works(NameView name) {

@@ -149,7 +149,7 @@ public final class FailoverRecorder {
                         cdn,
                         verdict,
                         FailedCdn.before(name, region, cdn),
-                        DrillNames.requestsBp(round, cdn, List.of(name)),
+                        DrillNames.requestsBp(round, cdn),
                         round.spec().digest(),
                         round.at())));
     }

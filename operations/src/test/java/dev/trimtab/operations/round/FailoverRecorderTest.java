@@ -11,6 +11,7 @@ import dev.trimtab.core.control.World;
 import dev.trimtab.core.health.Verdict;
 import dev.trimtab.core.intervention.Intervention;
 import dev.trimtab.core.name.CdnId;
+import dev.trimtab.core.name.Shares;
 import dev.trimtab.core.name.SteeredName;
 import dev.trimtab.core.observe.CdnReadings;
 import dev.trimtab.core.observe.LoadSignals;
@@ -29,6 +30,7 @@ import dev.trimtab.operations.drill.DrillResults;
 import dev.trimtab.operations.drill.DrillResults.Figure;
 import dev.trimtab.operations.drill.DrillRun;
 import dev.trimtab.operations.drill.DrillRun.Stage;
+import dev.trimtab.operations.drill.FailoverCourse;
 import dev.trimtab.operations.fake.MemoryDrills;
 import dev.trimtab.operations.port.DrillStore;
 import dev.trimtab.operations.status.ActiveAlerts;
@@ -182,6 +184,70 @@ class FailoverRecorderTest {
 
         assertThat(world.published().of(A)).isEqualTo(5_000);
         assertThat(run().verdict()).contains(DrillRun.Verdict.PASSED);
+    }
+
+    @Test
+    void a_withdrawn_recommendation_claims_neither_a_repair_nor_a_return() {
+        world.configure(Automation.RECOMMEND);
+        DetectSpec patient = new DetectSpec(Duration.ofSeconds(1), Duration.ofSeconds(1), 3, 3, Duration.ofMinutes(5));
+        world.configure(new TreeMap<>(Map.of(
+                WWW,
+                Specs.from(world.view().spec())
+                        .automation(Automation.RECOMMEND)
+                        .detect(patient)
+                        .build())));
+        failPartly(Duration.ofMinutes(3));
+        assertThat(run().stage()).isEqualTo(Stage.DRAINING);
+
+        world.with(Specs.edge(B).maxShareBp(5_000));
+        failPartly(Duration.ofSeconds(20));
+
+        assertThat(world.view().states(A)).containsExactly(Verdict.State.DEGRADED);
+        assertThat(run().timeline().toString()).doesNotContain("no longer fails", "works");
+        assertThat(run().timeline().getLast().sentence()).isEqualTo("edge-a still fails partly and has kept its users");
+    }
+
+    @Test
+    void a_change_of_the_configuration_is_listed() {
+        breakEdge();
+        world.loop()
+                .reload(Specs.from(world.loop().view().orElseThrow().spec())
+                        .digest("next")
+                        .build());
+        world.run(Duration.ofSeconds(10));
+
+        assertThat(FailoverCourse.configurationChanges(run()))
+                .extracting(DrillRun.Entry::sentence)
+                .containsExactly("the configuration changed from test to next");
+    }
+
+    @Test
+    void a_cdn_that_gets_more_requests_has_moved_none() {
+        requests(500, 500);
+        breakEdge();
+        requests(550, 450);
+        world.run(Duration.ofSeconds(10));
+
+        assertThat(run().measured().movedBp()).contains(0);
+    }
+
+    @Test
+    void a_pin_away_from_a_failing_cdn_is_a_failover_like_a_drain() {
+        world.configure(Automation.OBSERVE);
+        breakEdge();
+        Intervention pin = new Intervention.Pin(
+                "pin-1",
+                WWW,
+                Optional.empty(),
+                Shares.inProportion(Map.of(B, 1L)),
+                new Intervention.Claim("anna", "outage", world.now, world.now.plusSeconds(3_600), new TreeSet<>()));
+        world.interventions().put(pin);
+        world.run(Duration.ofSeconds(10));
+
+        assertThat(run().stage()).isEqualTo(Stage.HOLDING);
+        assertThat(run().measured().applied().orElseThrow()).isGreaterThan(Duration.ofSeconds(15));
+        assertThat(failover().approvedBy()).containsExactly("anna");
+        assertThat(failover().inForce(world.interventions().get(), world.now)).containsExactly(pin);
     }
 
     /** Each vantage sees every fifth probe fail, in turn. */

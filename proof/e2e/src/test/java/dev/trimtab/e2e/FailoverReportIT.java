@@ -44,7 +44,10 @@ class FailoverReportIT {
             assertThat(run.at("/objectives/0/result").asText())
                     .as(run.toString())
                     .isEqualTo("met");
-            assertThat(fleet.trimtab(0, "drill", "report", run.path("id").asText(), "--audit"))
+            String id = run.path("id").asText();
+            fleet.trimtab(
+                    0, "drill", "finding", "add", id, "--text", "no WAF", "--owner", "web", "--due", "2099-01-31");
+            assertThat(fleet.trimtab(0, "drill", "report", id, "--audit"))
                     .contains("real-failover", "edge-a works and has its users again", "ACTOR");
         }
     }

@@ -15,6 +15,7 @@ import dev.trimtab.operations.drill.DrillMeasurements;
 import dev.trimtab.operations.drill.DrillResults;
 import dev.trimtab.operations.drill.DrillRun;
 import dev.trimtab.operations.drill.Exposure;
+import dev.trimtab.operations.drill.FailoverCourse;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -48,6 +49,13 @@ public final class DrillPage {
             summary(out, run);
             if (run.drill() instanceof Drill.RealFailover failover) {
                 exposure(out, failover, inForce);
+                FailoverCourse.configurationChanges(run)
+                        .forEach(change -> out.element(
+                                "p",
+                                "At " + TIME.format(change.at()) + " UTC, " + change.sentence()
+                                        + ". Check whether that change is still needed.",
+                                "class",
+                                "lead"));
             }
             findings(out, run);
             objectives(out, run);
