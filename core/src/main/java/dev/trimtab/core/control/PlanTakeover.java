@@ -207,10 +207,9 @@ final class PlanTakeover {
             return input.name().target(cdn).isPresent() && input.spec().cdn(cdn).kind() == CdnKind.STATIC;
         }
 
-        /** Whether a target in use gives up users here, and takes those of another region. */
+        /** Whether a target gives up users here, and takes those of another region. */
         private boolean makesRoom(Verdict verdict) {
-            return !standing(verdict).away()
-                    && verdicts().anyMatch(other -> other.target().equals(verdict.target()) && gainedBp(other) > 0);
+            return verdicts().anyMatch(other -> other.target().equals(verdict.target()) && gainedBp(other) > 0);
         }
 
         private Optional<Intervention.Pin> pin(Verdict verdict) {
