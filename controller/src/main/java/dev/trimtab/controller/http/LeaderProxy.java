@@ -73,9 +73,10 @@ final class LeaderProxy implements AutoCloseable {
 
     /** Sends the leader's answer, or leaves the request to this controller. */
     private void answer(ApiContract.Operation operation, RoutingContext request) {
-        // Only the leader knows which plan waits, so an approval tries even one that was slow a moment ago.
+        // Some changes work only at the leader, such as approvals, so they try even one that was slow a moment ago.
+        boolean insists = operation.id().equals("approve") || !(operation.reads() || ApiExchange.dryRun(request));
         Optional<PeerControllers.Api> leader = "leader".equals(request.request().getHeader("Prefer"))
-                ? ports.peers().leader().get().filter(api -> operation.id().equals("approve") || !silent(api))
+                ? ports.peers().leader().get().filter(api -> insists || !silent(api))
                 : Optional.empty();
         boolean leads = ports.view().get().flatMap(RoundView::lease).isPresent();
         if (leader.isEmpty() || leads || (operation.id().equals("overview") && !healthyFollower())) {
