@@ -79,8 +79,9 @@ public final class DrillCommands {
             return new Answer.Refused(
                     "this drill has another plan: look at it again with trimtab drill report " + run.id());
         }
-        if (actor.startsWith(EMERGENCY)) {
-            return new Answer.Refused("an emergency account names no person, so it cannot approve a drill");
+        if (actor.startsWith(EMERGENCY) || run.actor().startsWith(EMERGENCY)) {
+            return new Answer.Refused(
+                    "an emergency account names no person, so it cannot approve a drill, or request one that needs approval");
         }
         if (approval.given().stream().anyMatch(given -> samePerson(given.actor(), actor))) {
             return new Answer.Done(run);
