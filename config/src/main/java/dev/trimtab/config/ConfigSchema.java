@@ -69,7 +69,7 @@ final class ConfigSchema {
                     new Choice(List.of("auto", "manual", "window")),
                     "auto",
                     "how a return starts: automatically, after an operator has approved its first plan, or automatically"
-                            + " during `window`"),
+                            + " during `window`. Users who leave a CDN that fails partly start a return without either"),
             optional(
                     "window",
                     Section.of(
