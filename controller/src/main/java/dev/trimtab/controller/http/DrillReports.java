@@ -43,7 +43,7 @@ final class DrillReports {
 
     /** With the audit entries of the run. Blocks. */
     static JsonObject withAudit(DrillRun run, ApiPorts ports) {
-        DrillAudit audit = DrillAudit.read(run, ports.audit());
+        DrillAudit audit = DrillAudit.read(run, ports.audit()::select);
         return json(run, ports)
                 .put(
                         "audit",
@@ -71,7 +71,7 @@ final class DrillReports {
         return DrillPage.of(
                 run,
                 inForce(run, ports),
-                DrillAudit.read(run, ports.audit()),
+                DrillAudit.read(run, ports.audit()::select),
                 ports.clock().instant());
     }
 

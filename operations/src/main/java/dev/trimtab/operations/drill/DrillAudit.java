@@ -4,13 +4,13 @@ import dev.trimtab.core.name.SteeredName;
 import dev.trimtab.core.port.StoreException;
 import dev.trimtab.operations.audit.AuditLink;
 import dev.trimtab.operations.audit.AuditSelection;
-import dev.trimtab.operations.port.AuditTrail;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
 
 /**
  * The audit entries in the report of a run.
@@ -31,10 +31,10 @@ public record DrillAudit(List<AuditLink> links, List<String> flaws, Optional<Str
     }
 
     /** Reads the entries of a run, and checks each against its own hash. May block. */
-    public static DrillAudit read(DrillRun run, AuditTrail trail) {
+    public static DrillAudit read(DrillRun run, BiFunction<AuditSelection, Integer, List<AuditLink>> select) {
         List<AuditLink> links;
         try {
-            links = trail.select(selection(run), ENTRIES_MAX + 1);
+            links = select.apply(selection(run), ENTRIES_MAX + 1);
         } catch (StoreException unavailable) {
             return new DrillAudit(
                     List.of(),
