@@ -129,6 +129,9 @@ final class SignInAudit implements AutoCloseable {
 
     @Override
     public void close() {
+        if (thread.isShutdown()) {
+            return;
+        }
         thread.execute(this::write);
         thread.shutdown();
         try {
