@@ -9,6 +9,7 @@ import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.dns.AddressResolverOptions;
+import io.vertx.core.http.HttpClient;
 import io.vertx.core.http.HttpMethod;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -35,9 +36,12 @@ final class HttpTest {
                             .requestHandler(request -> request.response().end("here"))
                             .listen(0, "127.0.0.1"))
                     .actualPort();
-            assertThatThrownBy(() -> done(vertx.createHttpClient().request(HttpMethod.GET, port, "localhost", "/")))
+            // Vert.x closes a client that is no longer referenced, even during a request.
+            HttpClient plain = vertx.createHttpClient();
+            assertThatThrownBy(() -> done(plain.request(HttpMethod.GET, port, "localhost", "/")))
                     .as("Vert.x itself still asks the old resolver")
                     .hasMessageContaining("localhost");
+            done(plain.close());
 
             Result<Http.Answer> answer = http.send(
                     new Http.Request("GET", URI.create("http://localhost:" + port + "/"), Map.of(), ""),
