@@ -73,17 +73,11 @@ final class AuditCommand extends OfflineCommand {
     }
 
     static ObjectNode json(List<AuditLink> links, List<String> flaws) {
-        ObjectNode json = new ObjectMapper().createObjectNode();
-        ArrayNode entries = json.putArray("entries");
-        links.forEach(link -> entries.addObject()
-                .put("at", link.entry().at().toString())
-                .put("controller", link.controller())
-                .put("sequence", link.sequence())
-                .put("actor", link.entry().actor())
-                .put("action", link.entry().action())
-                .put("subject", link.entry().subject())
-                .put("sentence", link.entry().sentence())
-                .put("hash", link.hash()));
+        ObjectMapper mapper = new ObjectMapper();
+        ObjectNode json = mapper.createObjectNode();
+        json.set(
+                "entries",
+                mapper.valueToTree(links.stream().map(AuditLink::fields).toList()));
         ArrayNode found = json.putArray("flaws");
         flaws.forEach(found::add);
         return json;

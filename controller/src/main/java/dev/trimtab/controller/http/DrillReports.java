@@ -48,22 +48,10 @@ final class DrillReports {
                 .put(
                         "audit",
                         new ApiJson()
-                                .put("entries", audit.links().stream().map(DrillReports::entry))
+                                .put("entries", audit.links().stream().map(AuditLink::fields))
                                 .put("flaws", audit.flaws())
                                 .putIfPresent("incomplete", audit.incomplete())
                                 .json());
-    }
-
-    private static ApiJson entry(AuditLink link) {
-        return new ApiJson()
-                .put("at", link.entry().at())
-                .put("controller", link.controller())
-                .put("sequence", link.sequence())
-                .put("actor", link.entry().actor())
-                .put("action", link.entry().action())
-                .put("subject", link.entry().subject())
-                .put("sentence", link.entry().sentence())
-                .put("hash", link.hash());
     }
 
     /** Blocks. */
