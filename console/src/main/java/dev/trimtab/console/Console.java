@@ -2,6 +2,7 @@ package dev.trimtab.console;
 
 import dev.trimtab.console.action.Action;
 import dev.trimtab.console.api.Api;
+import dev.trimtab.console.api.Input;
 import dev.trimtab.console.api.Link;
 import dev.trimtab.console.api.Refusal;
 import dev.trimtab.console.api.Request;
@@ -205,14 +206,7 @@ public final class Console {
             Optional<Visit> visit = sessions.visit(exchange);
             boolean form = exchange.context().request().method().equals(HttpMethod.POST);
             if (visit.isEmpty()) {
-                // A form that was not accepted is reviewed again.
-                String next = !form
-                        ? exchange.here()
-                        : exchange.input().has("action")
-                                ? Action.entered(exchange.input())
-                                        .at("./review")
-                                        .url()
-                                : "";
+                String next = form ? reviewAgain(exchange.input()) : exchange.here();
                 exchange.redirect(Link.to("sign-in").with("next", next));
                 return;
             }
@@ -221,6 +215,11 @@ public final class Console {
             }
             handler.accept(exchange, visit.get());
         });
+    }
+
+    /** Where a person returns whose form arrived without a session; empty for a form that is no action. */
+    private static String reviewAgain(Input form) {
+        return form.has("action") ? Action.entered(form).at("./review").url() : "";
     }
 
     private Handler<RoutingContext> onThread(Semaphore places, Consumer<Exchange> handler) {

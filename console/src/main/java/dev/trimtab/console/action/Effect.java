@@ -124,7 +124,8 @@ public record Effect(
                 ? List.of()
                 : plan.names().stream()
                         .filter(change -> change.ruling().holds())
-                        .map(change -> Words.name(change.name()) + " is " + held(change.ruling()))
+                        .map(change -> Words.name(change.name()) + " is held by "
+                                + change.ruling().holder())
                         .toList();
         return new Effect(
                 (starts ? "" : action.verb() + ": ") + Words.intervention(it) + "?",
@@ -240,7 +241,7 @@ public record Effect(
 
     private static String note(Change change) {
         if (change.ruling().holds()) {
-            return "Not written: " + held(change.ruling());
+            return "Not written: held by " + change.ruling().holder();
         }
         return switch (change.disposition()) {
             case "record-only" -> "Not written in mode observe";
@@ -248,10 +249,6 @@ public record Effect(
             case "await-approval" -> "Written after an approval";
             default -> "";
         };
-    }
-
-    private static String held(Answers.Ruling ruling) {
-        return "held by safety rule " + ruling.rule() + ": " + ruling.reason() + "; lifted by: " + ruling.lifts();
     }
 
     private static List<String> listed(List<String> all) {

@@ -15,12 +15,7 @@ public final class Answers {
     // ---- Signing in ----
 
     public record Session(
-            String name,
-            String via,
-            List<String> roles,
-            List<String> permissions,
-            Optional<Instant> until,
-            String token) {
+            String name, List<String> roles, List<String> permissions, Optional<Instant> until, String token) {
         public boolean may(String permission) {
             return permissions.contains(permission);
         }
@@ -90,7 +85,7 @@ public final class Answers {
 
     public record Provider(String provider, String type, String zone) {}
 
-    public record TestWrites(String provider, String state, Optional<Instant> lastAccepted, List<TestWrite> trials) {}
+    public record TestWrites(String provider, String state, List<TestWrite> trials) {}
 
     public record TestWrite(Instant at, boolean accepted, String answer) {}
 
@@ -169,6 +164,11 @@ public final class Answers {
     public record Ruling(String result, String rule, String reason, String lifts) {
         public boolean holds() {
             return result.equals("hold");
+        }
+
+        /** What holds a plan, and what lifts that. */
+        public String holder() {
+            return "safety rule " + rule + ": " + reason + "; lifted by: " + lifts;
         }
     }
 
@@ -253,7 +253,7 @@ public final class Answers {
 
     public record Asked(List<String> asked) {}
 
-    public record Problem(String code, String detail, List<Fault> errors) {}
+    public record Problem(String detail, List<Fault> errors) {}
 
     public record Fault(String pointer, String detail) {}
 
@@ -285,7 +285,7 @@ public final class Answers {
 
     public record Drill(String kind, String name, String cdn, List<String> names, Optional<Integer> namesInAll) {}
 
-    public record Ending(String by, String because) {}
+    public record Ending(String because) {}
 
     public record DrillApproval(String plan) {}
 

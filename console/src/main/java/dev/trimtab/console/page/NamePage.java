@@ -65,15 +65,7 @@ public record NamePage(
     public List<Step> steps() {
         List<Step> steps = new ArrayList<>();
         if (!name.decision().disposition().equals("keep")) {
-            Answers.Ruling ruling = name.decision().ruling();
-            steps.add(new Step(
-                    ruling.holds()
-                            ? "Held by safety rule " + ruling.rule() + ": " + ruling.reason() + "; lifted by: "
-                                    + ruling.lifts()
-                            : waitingPlan().isPresent()
-                                    ? "A plan waits for approval"
-                                    : name.decision().because(),
-                    Optional.empty()));
+            steps.add(new Step(pendingPlan(), Optional.empty()));
         }
         for (Answers.Region region : name.regions()) {
             String where = name.regions().size() > 1 ? " in " + region.region() : "";
@@ -87,6 +79,14 @@ public record NamePage(
                 .forEach(it -> steps.add(new Step("End of: " + Words.intervention(it), Optional.of(it.until()))));
         steps.sort(Comparator.comparing(step -> step.at().orElse(Instant.MIN)));
         return steps;
+    }
+
+    private String pendingPlan() {
+        Answers.Decision decision = name.decision();
+        if (decision.ruling().holds()) {
+            return "Held by " + decision.ruling().holder();
+        }
+        return waitingPlan().isPresent() ? "A plan waits for approval" : decision.because();
     }
 
     private static Optional<Step> step(Target target, String where) {

@@ -11,7 +11,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -155,7 +154,7 @@ final class Chromium implements AutoCloseable {
 
     void eventually(ThrowingRunnable assertion) {
         Awaitility.await()
-                .atMost(Duration.ofSeconds(Long.getLong("trimtab.browser.wait", 120)))
+                .atMost(Duration.ofMinutes(2))
                 .pollDelay(Duration.ZERO)
                 .pollInterval(Duration.ofMillis(250))
                 .ignoreExceptionsInstanceOf(WebDriverException.class)
@@ -210,13 +209,6 @@ final class Chromium implements AutoCloseable {
         String file = name + "-" + screen.name().toLowerCase(Locale.ROOT);
         script("scrollTo(0, 0)");
         Files.write(SCREENSHOTS.resolve(file + ".png"), driver.getScreenshotAs(OutputType.BYTES));
-        if (Boolean.getBoolean("trimtab.browser.whole")) {
-            Object whole = driver.executeCdpCommand("Page.captureScreenshot", Map.of("captureBeyondViewport", true))
-                    .get("data");
-            Files.write(
-                    SCREENSHOTS.resolve(file + "-whole.png"),
-                    Base64.getDecoder().decode(String.valueOf(whole)));
-        }
         List<Object> findings = new ArrayList<>();
         if (!Boolean.TRUE.equals(script("return 'axe' in window"))) {
             try (InputStream axe = Objects.requireNonNull(Chromium.class.getResourceAsStream("/axe.min.js"))) {
