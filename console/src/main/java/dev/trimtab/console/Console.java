@@ -157,7 +157,9 @@ public final class Console {
             exchange.send(
                     200,
                     "application/json",
-                    visit.api().read(Request.get("drill-runs", id)).get());
+                    visit.api()
+                            .read(Request.get("drill-runs", id, "report.json"))
+                            .get());
         } else {
             String page =
                     visit.api().read(Request.get("drill-runs", id, "report")).get();

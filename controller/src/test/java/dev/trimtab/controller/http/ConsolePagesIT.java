@@ -160,6 +160,15 @@ class ConsolePagesIT extends AgainstRunningApi {
     }
 
     @Test
+    void the_json_of_a_report_has_its_audit_entries() throws Exception {
+        api.view.set(Optional.of(Rounds.allHealthy()));
+        String start = "review?action=drill&kind=live-drain&cdn=west&reason=monthly&name=" + WWW;
+        Document run = page(location(post("confirm", confirmation(start))));
+
+        assertThat(open(run.select("a:containsOwn(JSON)").attr("href")).body()).contains("drill.start");
+    }
+
+    @Test
     void only_the_own_change_is_reported_as_done() throws Exception {
         assertThat(page(location(post("confirm", confirmation(FREEZE)))).select("#done"))
                 .hasSize(1);
