@@ -15,8 +15,8 @@ final class RehearsalOptions {
     @Option(
             names = "--rehearse",
             description = "Create the records of NAME at an unused name of the zone, move all users from one target to"
-                    + " another, check what the name servers answer, and remove the records. Existing records are"
-                    + " never changed.")
+                    + " another, check what the name servers answer, and remove the records, also after"
+                    + " Ctrl-C. Existing records are never changed.")
     boolean rehearse;
 
     @Option(

@@ -86,7 +86,8 @@ final class ProviderSchema {
                     "",
                     "the day on which [a"
                             + " rehearsal](../providers/index.md#rehearse) passed;"
-                            + " stops the warning about `automation: auto`"),
+                            + " stops the warning about `automation: auto`, which blocks nothing. A name that"
+                            + " is steered there stops it, too; `trimtab validate` must ask a controller for that (`--server`)"),
             optional(
                     OtherManagers.PREFIX,
                     TextFormats.AFFIX,

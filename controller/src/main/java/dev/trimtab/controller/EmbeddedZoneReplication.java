@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  * that were never written, so followers must not publish those. Only the leader checks the fence. The others check the
  * MAC, whose key agents do not have, and the order of versions, so a replayed or restored copy has no effect. Retired
  * names stay as tombstones. Regular comparisons repair lost messages. AXFR would need another port and key.
+ * So would asking the leader directly, and followers know its address only through the cluster.
  */
 final class EmbeddedZoneReplication implements AutoCloseable {
     private final ZoneSyncErrors troubles = new ZoneSyncErrors();

@@ -7,7 +7,7 @@ import java.util.Optional;
 
 /**
  * Recognises the pages that CDNs show before a customer's page to tell people from programs. They come with status 200,
- * 403 or 503, so the status is no evidence. There are three methods: response headers of the CDN; known text in the
+ * 202, 403, 428 or 503, so the status is no evidence. There are three methods: response headers of the CDN; known text in the
  * body; and, on a page that lacks the customer's expected content, general phrases of challenge pages.
  *
  * <p>A pattern must not occur in healthy pages. Those also have Cloudflare's scripts below

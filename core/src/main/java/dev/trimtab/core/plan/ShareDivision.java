@@ -5,6 +5,9 @@ package dev.trimtab.core.plan;
  *
  * <p>If one provider holds only one answer, the whole name is planned that way. The plan then says what DNS really
  * answers, and users get the same answer from every provider.
+ *
+ * <p>Such providers are supported because a failover needs no weights. To imitate weights by changing the record often
+ * would be a random choice with many writes.
  */
 public enum ShareDivision {
     /** Any division by weights. */

@@ -6,6 +6,8 @@
  * the size of its query and 1,232 bytes, which limits amplification. ANY gets one record set (RFC 8482). A zone whose
  * file is missing or damaged answers SERVFAIL for unknown names, so that resolvers ask the next server and cache no
  * absence.
+ *
+ * <p>Native epoll with batches is not used, because it needs a dependency for each platform.
  */
 @NullMarked
 package dev.trimtab.dns.server;

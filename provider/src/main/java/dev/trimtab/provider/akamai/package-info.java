@@ -22,6 +22,9 @@
  * OpenAPI document, of which {@code TRIMTAB_AKAMAI_SPEC} names your copy. That document ends at media type 1.5, while
  * Akamai's pages and clients use 1.6. Its schema for creating the default data center contradicts its own example, so
  * this call is not compared.
+ *
+ * <p>A write relies on a read of up to 5 s before, because another read of each property would double the calls of a
+ * large failover.
  */
 @NullMarked
 package dev.trimtab.provider.akamai;

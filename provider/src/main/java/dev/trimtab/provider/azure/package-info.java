@@ -19,6 +19,9 @@
  * programs have reported. A real account must still confirm them and the headers {@code x-ms-ratelimit-remaining-*}.
  * Tests compare the simulated API with the descriptions of Azure DNS 2018-05-01 and Traffic Manager 2018-04-01, and
  * with npm {@code @azure/arm-dns} 5.1.0 and {@code @azure/arm-trafficmanager} 6.1.0.
+ *
+ * <p>The mark is a tag or metadata, so it changes together with the answers; {@code trafficmanager.net} could not hold
+ * a TXT record. A zone of more than 6,000 record sets cannot be listed within a minute.
  */
 @NullMarked
 package dev.trimtab.provider.azure;

@@ -24,6 +24,10 @@
  * otherwise a late write can succeed once. {@code dns_records/usage} must return {@code record_quota} and {@code
  * record_usage}. A pool must keep {@code flatten_cname: false}. Tests compare the simulated API with npm {@code
  * cloudflare} 7.3.0 and with the calls of octoDNS and external-dns.
+ *
+ * <p>A TXT mark for each name would need three record changes instead of one, and so three times the calls. One zone
+ * can have a provider of each type, if each name belongs to only one of them. A failover of 1,000 load balancers uses
+ * nearly all of the 1,200 calls of five minutes.
  */
 @NullMarked
 package dev.trimtab.provider.cloudflare;

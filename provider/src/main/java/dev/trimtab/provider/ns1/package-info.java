@@ -17,6 +17,8 @@
  *
  * <p>A real account must still confirm the allowances, the countries in {@code /metatypes/geo}, and the filter {@code
  * weighted_sticky}. Tests compare the simulated API with Lexicon 3.11 and with the calls of octoDNS and external-dns.
+ *
+ * <p>One mark for the zone could not order writes, because none is conditional.
  */
 @NullMarked
 package dev.trimtab.provider.ns1;

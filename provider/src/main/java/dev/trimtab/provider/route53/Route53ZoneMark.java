@@ -8,6 +8,8 @@ import java.util.regex.Pattern;
  * The mark of a zone, a TXT record at {@code _trimtab.<zone>}. Every batch deletes the known mark and creates the next
  * one. Of two batches that are based on the same mark, the service therefore applies only one.
  *
+ * <p>It stays when names are retired.
+ *
  * @param batch increases with every batch and is at least the present time in milliseconds, so that a deleted mark
  *     never returns with the same number
  */

@@ -17,11 +17,16 @@
  * REGION._trimtab-to.NAME}. Traffic policies would cost a monthly price for each name. CIDR collections cannot be
  * combined with locations, so there are no regions by networks.
  *
- * <p>Two assumptions need a real account, and {@code aws route53 change-resource-record-sets} can test them. A batch
+ * <p>Two assumptions need a real account, and docs/examples/try-route53.sh tests them. A batch
  * that deletes a missing record must be refused as a whole; compare-and-set depends on this. A batch may delete the
  * only target of an alias and create another; regions and the apex depend on this. The simulated API checks the changes
  * of a batch in order, as other clients report. Tests compare signatures, bodies and the search for keys with botocore
  * 1.29.
+ *
+ * <p>Set identifiers contain the generation, or an old plan could not notice that shares went from 70/30 to 60/40 and
+ * back. The apex has an alias, too: weighted addresses would work there, but each move would change records beside NS
+ * and SOA. When a name loses its regions, their record sets are deleted without a replacement at their own names; the
+ * steered name keeps its answers.
  */
 @NullMarked
 package dev.trimtab.provider.route53;
