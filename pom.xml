@@ -130,7 +130,8 @@
       <dependency><groupId>dev.trimtab</groupId><artifactId>trimtab-cli</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.trimtab</groupId><artifactId>trimtab-demo</artifactId><version>${project.version}</version></dependency>
 
-      <!-- 5.0.10 is the newest coherent set of Vert.x; it brings Netty 4.2.12, Jackson, and the BoringSSL that fits (a third of
+      <!-- Vert.x serves the API and runs probes and DNS over TCP. Jackson reads JSON, and YAML with line numbers for messages.
+           5.0.10 is the newest coherent set of Vert.x; it brings Netty 4.2.12, Jackson, and the BoringSSL that fits (a third of
            the CPU of the JDK's TLS for a fresh handshake; without it, Trimtab uses the JDK's). Do not upgrade Netty alone. -->
       <dependency><groupId>io.vertx</groupId><artifactId>vertx-stack-depchain</artifactId><version>${vertx.version}</version><type>pom</type><scope>import</scope></dependency>
       <!-- Makes the development CA's certificates; the JDK has no public API for that. -->
@@ -178,6 +179,7 @@
       <dependency><groupId>org.flywaydb</groupId><artifactId>flyway-database-postgresql</artifactId><version>${flyway.version}</version></dependency>
       <!-- SQL as SQL, with named arguments and transactions; no mapping of objects. -->
       <dependency><groupId>org.jdbi</groupId><artifactId>jdbi3-core</artifactId><version>${jdbi.version}</version></dependency>
+      <!-- The logs of the processes (MIT; EPL-1.0 or LGPL-2.1). -->
       <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><version>${slf4j.version}</version></dependency>
       <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><version>${logback.version}</version></dependency>
       <!-- Notifications by mail: the reference implementation of Jakarta Mail speaks STARTTLS, logins and MIME as servers expect
@@ -190,6 +192,7 @@
       <!-- The console's templates: compiled to Java, so the compiler checks them, and each value is escaped for its place in the
            page (Apache-2.0). -->
       <dependency><groupId>gg.jte</groupId><artifactId>jte-runtime</artifactId><version>${jte.version}</version></dependency>
+      <!-- Marks what may be null, which NullAway checks (Apache-2.0). -->
       <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId><version>${jspecify.version}</version></dependency>
 
       <dependency><groupId>org.junit</groupId><artifactId>junit-bom</artifactId><version>${junit.version}</version><type>pom</type><scope>import</scope></dependency>

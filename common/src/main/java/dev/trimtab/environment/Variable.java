@@ -89,7 +89,7 @@ public enum Variable {
             "file",
             "",
             "/etc/trimtab/emergency-accounts",
-            "[emergency accounts](../security.md#emergency-account), as `trimtab emergency-account` prints them"),
+            "[emergency accounts](../security.md#emergency-account), as `trimtab emergency-account` prints them; changes need no restart"),
     DNS(
             Of.CONTROLLER,
             "list of host:port",
@@ -214,7 +214,12 @@ public enum Variable {
             "trimtab",
             "trimtab-shop",
             "name of the Lease on Kubernetes; one for each installation"),
-    LEADERSHIP_ZONE(Of.CONTROLLER, "text", "", "bind", "with `zone`, the provider whose zone contains the lease"),
+    LEADERSHIP_ZONE(
+            Of.CONTROLLER,
+            "text",
+            "",
+            "bind",
+            "with `zone`, the provider whose zone contains the lease. A new server or key name needs a restart"),
     IDENTITY(
             Of.CONTROLLER,
             "text",
@@ -238,7 +243,7 @@ public enum Variable {
             "URL",
             "",
             "https://hooks.example.com/trimtab",
-            "receiver of [notifications](../notifications.md)"),
+            "receiver of [notifications](../notifications.md); redirects are not followed"),
     NOTIFY_WEBHOOK_SECRET_FILE(
             Of.CONTROLLER, "file", "", "/etc/trimtab/webhook-key", "the key that signs notifications"),
     NOTIFY_ALERTMANAGER(
@@ -260,7 +265,7 @@ public enum Variable {
             "URL",
             "",
             "smtp://mail.example.com:587",
-            "the server for [notifications by mail](../notifications.md#mail)"),
+            "the server for [notifications by mail](../notifications.md#mail); `smtps://` usually has port 465"),
     NOTIFY_MAIL_FROM(Of.CONTROLLER, "address", "", "trimtab@example.com", "their sender"),
     NOTIFY_MAIL_TO(Of.CONTROLLER, "list of addresses", "", "oncall@example.com", "who gets them"),
     NOTIFY_MAIL_USER(Of.CONTROLLER, "text", "", "trimtab@example.com", "the login at the mail server"),
@@ -271,7 +276,12 @@ public enum Variable {
             "`/runbooks` at the API's address",
             "https://trimtab.example.com/runbooks",
             "notifications link to their runbook below this address"),
-    NOTIFY_CA_FILE(Of.CONTROLLER, "file", "", "/etc/trimtab/ca.crt", "CAs of receivers, beside the usual ones"),
+    NOTIFY_CA_FILE(
+            Of.CONTROLLER,
+            "file",
+            "",
+            "/etc/trimtab/ca.crt",
+            "CAs of receivers, beside the usual ones; read at the start"),
     STATUS_PAGE(
             Of.CONTROLLER,
             "`all`, or a list of hosts",
@@ -283,7 +293,7 @@ public enum Variable {
             "text",
             "trimtab",
             "shop-production",
-            "name of the installation in its ownership records; after a change, all existing records count as foreign"),
+            "name of the installation in its ownership records and notifications; after a change, all existing records count as foreign"),
     LINGER(Of.CONTROLLER, "0 to 300 seconds", "0", "10", "how long DNS is still answered after SIGTERM"),
     // Agent
     VANTAGE(Of.AGENT, "text", "**required**", "fra", "its name among `vantages` of the configuration"),

@@ -154,7 +154,8 @@ final class ConfigSchema {
             required(
                     "kind",
                     new Choice(List.of("edge", "origin", "static")),
-                    "a delivery network, your own servers, or a sorry page at another vendor"),
+                    "a delivery network, your own servers, or a sorry page at another vendor. Agents only connect to a"
+                            + " sorry page, which decides nothing"),
             optional(
                     "capacity",
                     Section.of(

@@ -4,6 +4,10 @@
  *
  * <p>Each package imports only from those before it in the table of {@code ARCHITECTURE.md}. Read {@link
  * dev.trimtab.core.control.ControlLoop} first.
+ *
+ * <p>Packages follow the steps and not the features, because every feature uses the same steps. Packages alone did not keep
+ * drills and alerts out of the control loop, so these are in the module {@code operations}. They share one module, because
+ * they use each other and each has few classes.
  */
 @NullMarked
 package dev.trimtab.core;

@@ -12,7 +12,13 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
 
-/** Prints for each decision whether its test fails without it. Exit code 1 if one does not. See {@code make mutants}. */
+/**
+ * Prints for each decision whether its test fails without it. Exit code 1 if one does not. See {@code make mutants}.
+ *
+ * <p>Byte Buddy adds the switches, because the class-file API of the JDK needs JDK 24. Flags or system properties would put
+ * hundreds of conditions into production code. Rows that quote source text would break with every edit. A red test shows
+ * that a change is noticed, not that the rule is right: replays and the simulator test that.
+ */
 public final class MutantsMain {
     private static final String LINE = "%-26s %-18s %-6s %-88s %s%n";
 

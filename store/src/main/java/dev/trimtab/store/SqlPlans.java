@@ -22,6 +22,9 @@ import org.jdbi.v3.core.statement.PreparedBatch;
 /**
  * Plans in SQL with an up-to-date copy in memory, so that reads never wait. Each write locks the row of revision
  * counters first, so that changes are numbered in the order in which they become visible.
+ *
+ * <p>The plans of a round are stored in one transaction at its end. If the leader crashes before that, the next one finds a
+ * written plan by its mark.
  */
 final class SqlPlans implements PlanStore {
     /** Accepts a newer plan or the same plan again. Works on SQLite and PostgreSQL. */

@@ -218,8 +218,10 @@ public final class Store implements AutoCloseable {
     }
 
     /**
-     * Restores missing data from this controller's memory when the database lost acknowledged changes, because a
-     * lagging standby was promoted or an old snapshot was restored.
+     * Restores missing data from this controller's memory when the database lost acknowledged changes, because a lagging
+     * standby was promoted or an old snapshot was restored. The counters of changes are then older, too, so they cannot
+     * reveal the loss: a new start time of the server does. Several controllers may do this in any order, because ids are
+     * never reused, an ended intervention never restarts, and plans are ordered by generation.
      */
     private Optional<Event> restoreLostData(Handle handle) {
         int restoredPlans = plans.restoreMissing(handle);

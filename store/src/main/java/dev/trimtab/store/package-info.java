@@ -13,6 +13,20 @@
  *       without the database, and {@code store-journal} for emergency drains.
  *   <li>Events and the state of origins' gates are in memory. A new leader asks all gates to close that no plan needs.
  * </ul>
+ *
+ * <p>If state is lost:
+ *
+ * <ul>
+ *   <li>Without plans, a controller continues from the records and marks at the providers. It restores its plan once more
+ *       over a change that another writer has repeated. Without the fence, it starts above the highest mark.
+ *   <li>Without sent notifications, a new leader reports lasting problems once more.
+ *   <li>Without enrolled keys, or without the CA of a single controller, agents that joined with a token must join again.
+ *   <li>Without {@code sign-ins.json}, other controllers send its content again. A single controller accepts a session that
+ *       has signed out until that session ends.
+ * </ul>
+ *
+ * <p>States and shares are JSON, because they are always read as a whole: normalised tables would only add statements and
+ * migrations. etcd and the Kubernetes API limit an object to 1.5 MB.
  */
 @NullMarked
 package dev.trimtab.store;

@@ -44,6 +44,9 @@ import org.xbill.DNS.Type;
  * for the same lookup. The hosts file comes first. Names without a dot, and names of {@code probeAt} that do not exist
  * as typed, are left to the C library because of search domains. If the name servers cannot be found either, a working
  * page counts for 15 s, because a resolver restarts within seconds.
+ *
+ * <p>Shorter limits for the C library ({@code RES_OPTIONS}) do not help, because their minimum is a second. A lookup without
+ * any answer must count as a failure, or a CDN whose name servers are dead would keep its users.
  */
 final class AddressLookup implements AutoCloseable {
     /** Regular probes of one host share an answer for this long. CDNs change their addresses within 30 seconds. */

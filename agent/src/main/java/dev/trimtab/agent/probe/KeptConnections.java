@@ -21,6 +21,11 @@ import java.util.concurrent.TimeUnit;
  * <p>Idle connections end sooner than load balancers close them. A kept connection that ends before an answer says
  * nothing about the target, so the probe continues on a new one. HTTP/2 connections are not kept, because many probes
  * on one connection would fail together.
+ *
+ * <p>Phases that did not happen take no time, so {@code timing} for {@code connect} and {@code tls} is checked only on new
+ * connections. If a NAT gateway silently drops a connection, the probe times out, and its confirmation on a new connection
+ * corrects that. A probe does not alternate between kept and new connections, because its failure ratio would mix two kinds
+ * of probes.
  */
 final class KeptConnections {
     /** More connections would exceed the usual limit of open files. */

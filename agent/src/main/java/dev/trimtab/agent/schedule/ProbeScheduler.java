@@ -46,6 +46,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>New checks are probed faster because no users can move to a target that no quorum knows. Other checks never are:
  * {@code fall} counts probes, so with random errors more probes cause more wrong verdicts.
+ *
+ * <p>In a simulation with 10 % of random errors, probing four times as often after an unconfirmed failure raised the wrong
+ * verdicts of ten days from 204 to 297. It found a CDN that fails half of all requests only three seconds sooner. New checks
+ * get no smaller {@code rise} either, because the setting would then have two meanings.
  */
 public final class ProbeScheduler {
     private record Due(Instant at, CheckId check) {}

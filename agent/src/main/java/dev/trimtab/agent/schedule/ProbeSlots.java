@@ -7,6 +7,9 @@ import java.util.Map;
 /**
  * Slots for concurrent probes. Half of them are divided equally among the CDNs, the other half is shared. When all
  * probes of one CDN hang, the others still have slots. Not thread-safe.
+ *
+ * <p>Without shares, a CDN at which every request hangs takes all slots within seconds, just when users must move to another
+ * one. More slots would only need a larger outage for that.
  */
 final class ProbeSlots {
     private final int max;

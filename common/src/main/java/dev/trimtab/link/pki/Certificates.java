@@ -46,6 +46,8 @@ import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 /**
  * Creates X.509 certificates (RFC 5280) with EC P-256 keys: every TLS stack that reads them supports P-256, but not
  * every one supports Ed25519.
+ *
+ * <p>Trimtab creates them itself, so that operators need neither {@code openssl} nor its options.
  */
 public final class Certificates {
     /** A certificate and its private key. */

@@ -7,6 +7,8 @@ import java.util.regex.Pattern;
  * The owner of a certificate, written {@code vantage/NAME} or {@code gateway/NAME}. The certificate's folder has the
  * same name.
  *
+ * <p>A SPIFFE id is a similar URI, with a trust domain that no installation has needed yet. It can be mapped later.
+ *
  * @param name letters, digits and hyphens, at most 63: it becomes the name of a folder and a part of a URI
  */
 public record IdentityName(Kind kind, String name) {

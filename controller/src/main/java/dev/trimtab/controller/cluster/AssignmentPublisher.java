@@ -48,6 +48,9 @@ import org.slf4j.LoggerFactory;
  * <p>Names are divided, not targets: an agent that probed only one CDN would take its outage for a fault of its own
  * network. Each agent remains a vantage with its own key. A controller calculates all divisions itself, because an
  * assignment that it read from the cluster could be an old one that an attacker has sent again.
+ *
+ * <p>If agents shared one key, every message would need a second name for epochs, sequence numbers and certificates. They
+ * cannot agree on a division themselves, because agents do not trust each other.
  */
 public final class AssignmentPublisher implements AutoCloseable {
     /** Reports in transit may refer to an assignment that has just been replaced. */

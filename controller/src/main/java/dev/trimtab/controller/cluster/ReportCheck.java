@@ -24,6 +24,9 @@ import java.util.function.LongSupplier;
  *
  * <p>The order alone protects against replays only while the previous report is known. After a restart, a recorded
  * report would be accepted until the vantage reports again, so the signing time is checked too. Not thread-safe.
+ *
+ * <p>Epochs are not stored: controllers would have to share them, a pod loses them, and they do not reveal a report that was
+ * held back on its way. A challenge for each connection would not work for agents that are Hazelcast clients.
  */
 final class ReportCheck {
     /**

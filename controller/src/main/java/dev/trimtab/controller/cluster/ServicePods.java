@@ -21,6 +21,8 @@ import org.slf4j.LoggerFactory;
  * <p>Hazelcast's own discovery needs rights outside the namespace, and ends the member after an unexpected answer. The
  * DNS name of the service would need a working cluster DNS, and resolvers cache the old address of a pod. This class
  * needs only {@code list} of {@code endpointslices}.
+ *
+ * <p>Names of pods in {@code TRIMTAB_CLUSTER_MEMBERS} would need cluster DNS, too, and change with the number of replicas.
  */
 public final class ServicePods {
     /** Hazelcast repeats the discovery every few seconds, and waits for the first result before it starts a member. */

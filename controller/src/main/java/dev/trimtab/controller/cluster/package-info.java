@@ -15,6 +15,9 @@
  *
  * <p>Members join only those of their own minor version of Hazelcast. During such an update, each group gets only the
  * reports of its own agents.
+ *
+ * <p>The community edition refuses to start with a CP subsystem. Its backups are eventually consistent, and after a network
+ * split the data of either side can survive. So no decision relies on a map or on the expiry of its entries.
  */
 @NullMarked
 package dev.trimtab.controller.cluster;

@@ -43,6 +43,9 @@ import org.slf4j.LoggerFactory;
  * Accepts connections of vantages over any network, with a WebSocket (RFC 6455) over mutual TLS 1.3. A connection
  * belongs to the vantage that its certificate names. It is closed when the certificate expires or is revoked, or when
  * the vantage is no longer configured.
+ *
+ * <p>HTTP/2 would add multiplexing and flow control for a single stream. Fewer proxies pass it, and a half-closed stream is
+ * hard to tell from a silent one.
  */
 public final class Gateway implements AutoCloseable {
     /**

@@ -24,6 +24,8 @@ import java.util.function.ToIntFunction;
 /**
  * Runs writes on virtual threads, at most one for each name and provider, and for each provider as many as its API
  * accepts in parallel. A slow provider does not delay the others.
+ *
+ * <p>Platform threads would be thousands that mostly wait.
  */
 public final class WriteThreads implements WriteLanes, AutoCloseable {
     /** Threads of a provider that routine reads leave free for changed plans. */

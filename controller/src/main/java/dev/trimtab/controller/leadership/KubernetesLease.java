@@ -19,6 +19,8 @@ import java.util.Optional;
  * {@code resourceVersion} that was read. The fence is in an annotation, so that it keeps growing even if other tools
  * change the transition count. Holder, times and transitions have their usual meaning for operators and their tools,
  * but are not used for decisions.
+ *
+ * <p>The service account needs {@code get}, {@code create} and {@code patch} for {@code leases} in its namespace.
  */
 public final class KubernetesLease implements LeaseRecord {
     private static final ObjectMapper JSON = new ObjectMapper();

@@ -12,6 +12,9 @@ import java.util.function.LongSupplier;
  * A monotonic clock in nanoseconds that also counts the time while the machine is suspended. The JDK's clock stops then
  * but the kernel's up-time does not, so the difference is added. When a hypervisor pauses the whole virtual machine,
  * both stop. In that case only the provider's compare-and-set and the ownership mark prevent writes of a former leader.
+ *
+ * <p>The same holds for a machine that is migrated or restored from a snapshot. Its controller notices the loss at its next
+ * renewal, after a fifth of the lease, and at the latest when the time that seemed left is over.
  */
 public final class MonotonicTime implements LongSupplier {
     static final Path UPTIME = Path.of("/proc/uptime");

@@ -13,6 +13,10 @@ import java.util.regex.Pattern;
 /**
  * The receivers of notifications, from the process's environment variables.
  *
+ * <p>They are not in the configuration, although that would need no restart. Controllers in different networks need
+ * different receivers, and whoever writes the configuration could reach internal servers. Alerts from Prometheus alone would
+ * need a working Prometheus.
+ *
  * @param services get each notification until they accept it
  * @param alertmanagers all instances of a cluster, which remove duplicates themselves
  * @param authorities CAs that are trusted in addition to the JDK's

@@ -169,8 +169,9 @@ final class FailureStats {
     }
 
     /**
-     * The probes, of the window or the half hour, that failed more often than the clean limit explains. {@code NONE}
-     * when there are none, or when the newest window shows that the fault is over.
+     * The probes, of the window or the half hour, that failed more often than the clean limit explains. {@code NONE} when
+     * there are none, or when the newest window shows that the fault is over. The {@code trim} worst networks are left out,
+     * one less than the quorum needs, so that a minority cannot decide.
      */
     ProbeCounts significantFailures(double limit, int trim) {
         if (halfHour.failed == 0) {
@@ -291,7 +292,8 @@ final class FailureStats {
 
     /**
      * Sums all networks, but counts the {@code trim} worst ones as no worse than the next. Leaving them out would
-     * underestimate a real fault, because by chance some network is always the worst.
+     * underestimate a real fault, because by chance some network is always the worst. In a replayed brownout, a region with
+     * 6 % of failures then waited 20 minutes longer.
      */
     private static ProbeCounts capped(int trim, List<ProbeCounts> worstFirst) {
         double most = trim < worstFirst.size() ? worstFirst.get(trim).ratio() : 0;

@@ -16,6 +16,9 @@ import java.util.TreeMap;
  * new. Only the same probe for the same host counts, if the target has it. A probe without a duration proves nothing,
  * because its start is unknown. A network that sees the failing target work proves nothing either.
  *
+ * <p>The order of probes follows from the ages in reports. A new field was rejected, because controllers of the version
+ * before refuse reports that they do not know.
+ *
  * @param needed number of networks in which the target must have passed: {@code quorum.networks}
  * @param after by failing target
  */

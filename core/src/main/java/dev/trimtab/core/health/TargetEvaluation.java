@@ -40,9 +40,10 @@ final class TargetEvaluation {
     private static final double BROWNOUT_RATIO_MAX = 0.25;
 
     /**
-     * Probability, per test, of calling a brownout an outage. With six networks, a brownout of one request in five
-     * makes four of them fail twice in a row every few hours, so one more probe is required. Three networks have too
-     * few probes for that; two of three are enough there.
+     * Probability, per test, of calling a brownout an outage. With six networks, a brownout of one request in five makes
+     * four of them fail twice in a row every few hours, so one more probe is required. Three networks have too few probes
+     * for that; two of three are enough there. In practice, 4 of 6 networks need one more probe, and half of them need
+     * eight. With 0.5 %, a path on which 18 % of the cache misses failed counted as an outage after two hours.
      */
     private static final double OUTAGE_ALPHA = 0.0005;
 
@@ -246,7 +247,7 @@ final class TargetEvaluation {
         return cdn.kind() == CdnKind.ORIGIN;
     }
 
-    /** Sorry pages are not probed. */
+    /** Whether probes decide its health. Agents only connect to a sorry page, which decides nothing. */
     boolean probed() {
         return edge() || origin();
     }

@@ -12,6 +12,8 @@ import java.util.stream.Stream;
 /**
  * The lines of a report, stored in {@link PackedTable}s, because large reports have 400 000 lines.
  * {@link #get} creates an object for one line; code that reads all lines should use the accessors by row. Immutable.
+ *
+ * <p>The packed bytes of a report would be smaller, but each question would have to decode them.
  */
 public final class ReportLines extends AbstractList<Observation> implements RandomAccess {
     /** Failure classes by their number in the column; 0 is none. */

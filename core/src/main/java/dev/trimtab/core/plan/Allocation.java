@@ -19,6 +19,8 @@ import java.util.stream.IntStream;
 /**
  * Moves users to the targets that have room for them. When a limit binds, all regions move the same part of their users,
  * and then go on with the targets that do not load that limit further. Users who fit nowhere stay.
+ *
+ * <p>Regions have no priorities, because no installation has needed them.
  */
 final class Allocation {
     /**

@@ -35,7 +35,10 @@ final class Departures {
     /** Probability of leaving it although most requests still fail. */
     private static final double MOSTLY_ALPHA = 0.01;
 
-    /** Each further step away from a partly failing target is this many times the share moved so far. */
+    /**
+     * Each further step away from a partly failing target is this many times the share moved so far. Half of all users then
+     * move in three writes instead of five.
+     */
     private static final int STEP_TIMES = 2;
 
     private final Situation situation;

@@ -46,7 +46,10 @@ final class ReturnConditions {
         this.failback = situation.name().failback();
     }
 
-    /** Whether the pause since the last step of a return has passed. All regions and CDNs share it, so one write has all steps. */
+    /**
+     * Whether the pause since the last step of a return has passed. All regions and CDNs share it, so one write has all
+     * steps. With the defaults these are 12 writes an hour, which is what returns may use.
+     */
     private boolean stepDue() {
         return situation.targetStates().byRegionAndCdn().values().stream()
                 .noneMatch(standing ->

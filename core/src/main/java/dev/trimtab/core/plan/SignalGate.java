@@ -12,6 +12,8 @@ import java.util.stream.Stream;
 /**
  * Whether signals let a return or a rebalancing give a CDN more users. Failovers and operators never ask. Only signals that
  * are configured can hold anything.
+ *
+ * <p>Signals start no failover: no number about real users is reliable enough to move them.
  */
 final class SignalGate {
     private SignalGate() {}

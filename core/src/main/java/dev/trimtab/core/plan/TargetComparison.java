@@ -23,7 +23,10 @@ public final class TargetComparison {
     /** Minimum reduction of failed requests for a partial move. */
     static final double GAIN_MIN = 0.04;
 
-    /** From this failure ratio on, all but a small share is moved. */
+    /**
+     * From this failure ratio on, all but a small share is moved. With half of the users on a CDN that failed three requests
+     * in ten for hours, the damage was four times that of a complete failover.
+     */
     static final double LARGE = 0.20;
 
     /** Latency above this multiple of the baseline is DEGRADED, and stops a return. */

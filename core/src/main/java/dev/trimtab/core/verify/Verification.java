@@ -21,6 +21,10 @@ import java.util.stream.Collectors;
  * server in the zone's NS records, unless {@code verify} names others. In a signed zone, an answer without a valid
  * signature is no answer. Writes never wait for this, and a server that cannot be asked is neither an alarm nor a
  * confirmation. The resolvers are asked by the agents, because a controller is only one location.
+ *
+ * <p>A public resolver would not do: one address has many machines with separate caches. A new kind of probe would ask once
+ * for each CDN, and would look like a vote. A status of the provider, such as Route 53's {@code INSYNC}, means something at
+ * only one vendor.
  */
 public sealed interface Verification {
     /**
