@@ -39,7 +39,7 @@ final class AdoptCommand extends ChangeCommand {
             description = "The names to take over.")
     List<String> names = new ArrayList<>();
 
-    @Option(names = "--all", description = "Every name that has records of others.")
+    @Option(names = "--all", description = "Every name that has records of others, except in mode observe.")
     boolean all;
 
     @Option(

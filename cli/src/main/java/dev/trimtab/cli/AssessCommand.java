@@ -59,7 +59,7 @@ final class AssessCommand extends OfflineCommand {
             names = "--with",
             paramLabel = "cdn=HOST",
             description =
-                    "Also request the page at another CDN, and compare it. HOST is the name that this CDN gave you, or an address, with port if it differs.")
+                    "Also request the page at another CDN, and compare it (repeatable). HOST is the name that this CDN gave you, or an address, with port if it differs.")
     List<String> with = new ArrayList<>();
 
     @Mixin

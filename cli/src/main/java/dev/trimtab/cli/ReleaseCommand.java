@@ -33,7 +33,8 @@ final class ReleaseCommand extends ChangeCommand {
 
     @Option(
             names = "--weights",
-            description = "Set the configured weights first (default: the records stay as they are).")
+            description =
+                    "Set the configured weights first (default: the records stay as they are). Trimtab tries that for 5 seconds, so check them with explain.")
     boolean weights;
 
     @Option(

@@ -47,7 +47,7 @@ import picocli.CommandLine.Parameters;
         footer = {
             "",
             "For a valid file, it reports what the providers cannot do, providers without a rehearsal, missing "
-                    + "capacity, zones with too many records, and the probe requests a month for each CDN.",
+                    + "capacity, zones with too many records, and the probe requests a month for each CDN. With --server, providers that steer names already need no rehearsal.",
             "Example: trimtab validate trimtab.yaml"
         })
 final class ValidateCommand extends OfflineCommand {

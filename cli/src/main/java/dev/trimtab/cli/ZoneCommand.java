@@ -16,7 +16,11 @@ final class ZoneCommand extends CommandGroup {
             description =
                     "Print a zone of the embedded DNS server as a standard zone file, which BIND and Knot can load."
                             + " Weighted names have the answer with the largest share.",
-            footer = {"", "Example: trimtab zone export example.com"})
+            footer = {
+                "",
+                "Check the file with named-checkzone or kzonecheck before you load it.",
+                "Example: trimtab zone export example.com"
+            })
     static final class Export extends ApiCommand {
         @Parameters(paramLabel = "ZONE")
         String zone = "";

@@ -79,7 +79,7 @@ class CommandPagesTest {
                 | --- | --- |
                 %s
                 A controller or an agent ends with 0 after SIGTERM, with 2 for invalid variables or arguments, and with 1 after another
-                failure.
+                failure. SIGTERM in the first moments of a start gives 143.
                 """.formatted(ExitCode.table()
                 .lines()
                 .map(line -> row(line.strip().split(" +", 2)))

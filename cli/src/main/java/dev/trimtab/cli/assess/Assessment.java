@@ -29,6 +29,10 @@ import java.util.stream.Stream;
 /**
  * What a site depends on, and what would help. Made from what was seen alone.
  *
+ * <p>Services fail together if DNS, also that of a zone above, or the status page is at the CDN; if server and DNS are at one
+ * hosting company; or if a second CDN gets the page from the first one or from the same cloud. A long TTL, the top of a zone and
+ * a wildcard keep users on a failed CDN.
+ *
  * @param redirect the site to which this one only sends its visitors; empty when it has a page of its own
  * @param now during an outage: what still works, and what to do first; empty while the site answers
  * @param missing what a second way needs

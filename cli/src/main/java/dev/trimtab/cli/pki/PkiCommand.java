@@ -276,7 +276,7 @@ public final class PkiCommand implements Runnable {
             description = "Revoke all certificates of a gateway or vantage.",
             footer = {
                 "",
-                "It adds their serial numbers to the file revoked, for TRIMTAB_GATEWAY_REVOKED_FILE.",
+                "It adds their serial numbers to the file revoked, for TRIMTAB_GATEWAY_REVOKED_FILE. Gateways then close and refuse their connections.",
                 "Example: trimtab pki revoke vantage/fra"
             })
     static final class Revoke implements Callable<Integer> {

@@ -15,7 +15,7 @@ import java.util.TreeSet;
  * time, because the others must keep probing until its probes have results. Uses no clock of its own. Not thread-safe.
  */
 final class LiveVantages {
-    /** Reports arrive every second, so two are missing. */
+    /** Reports arrive every second, so two are missing. With a shorter time, a late report would look like a dead agent. */
     static final Duration SILENT_MAX = Duration.ofMillis(1_900);
 
     /** In a large installation, a new division takes seconds, during which more vantages would look silent. */

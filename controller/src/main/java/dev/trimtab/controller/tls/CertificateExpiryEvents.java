@@ -25,6 +25,9 @@ public final class CertificateExpiryEvents {
     /** The longest time before expiry for a warning, for certificates with a long lifetime. */
     static final Duration WARN_MAX = Duration.ofDays(14);
 
+    /** How long before the expiry of a vantage's certificate the warning begins. */
+    private static final Duration WARN_VANTAGE = Duration.ofDays(3);
+
     static final Duration REPEAT_EVERY = Duration.ofHours(24);
 
     private record Watched(Instant notAfter, Duration warnBefore, Instant reportedAt) {}
@@ -55,7 +58,7 @@ public final class CertificateExpiryEvents {
     }
 
     public void vantageConnected(VantageId vantage, Instant notAfter) {
-        watch("vantage " + vantage, notAfter, Duration.ofDays(3));
+        watch("vantage " + vantage, notAfter, WARN_VANTAGE);
     }
 
     /** Emits an event about a problem with the server's certificate. */

@@ -28,7 +28,8 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Kills the leader of three controllers that use PostgreSQL for store and lease, then restarts all of them one after another. The
  * test prints how long the next leader takes. {@code -Dtrimtab.kills=20} measures more often, and {@code -Dtrimtab.lease=15} uses
- * the product's default lease.
+ * the product's default lease. The goal is the lease and one second. A result can be shorter than the lease, because the last
+ * renewal was up to a fifth of the lease before the kill.
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("leaders")

@@ -1,0 +1,11 @@
+# Values for the Helm chart of external-dns that leave www.example.com to Trimtab. Not tried with external-dns.
+# Apply them first, and keep them as long as Trimtab steers the name.
+#
+# With --policy=sync, external-dns deletes its records as soon as no Ingress or Service names them. That happens when you remove the
+# host or the `hostname` annotation, or set the `controller` annotation to another value than dns-controller.
+# --policy=upsert-only is not enough: it prevents deletions, but not changes.
+extraArgs:
+  # This also excludes all names below it.
+  - --exclude-domains=www.example.com
+  # With --regex-domain-filter, the line above has no effect. Use this one, which excludes only the name itself:
+  # - --regex-domain-exclusion=^www\.example\.com$
