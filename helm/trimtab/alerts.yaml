@@ -1,5 +1,7 @@
 # The alerts of the PrometheusRule. OWN is replaced by the labels of this release's controllers, LIMIT by `limit` in values.
 # All controllers export the same metrics, so max, min and count aggregate them. Each alert has a page in docs/runbooks.
+# They cover what affects users, what would prevent a failover, and what is easily forgotten. A successful failover or a failed drill
+# only sends a notification. An origin near its capacity has no alert, because no plan exceeds that capacity.
 - key: failoverBlocked
   expr: max by (blocker) (trimtab_failover_blocked_names{OWN, blocker!="nothing-healthy"}) > 0
   summary: Users of {{ $value }} names stay on a failing CDN ({{ $labels.blocker }}); `trimtab status` shows how to unblock the failover

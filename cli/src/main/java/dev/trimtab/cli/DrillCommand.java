@@ -90,7 +90,8 @@ final class DrillCommand extends CommandGroup {
         @Option(
                 names = "--ttl",
                 paramLabel = "TIME",
-                description = "The drill ends after this time, unless it is resumed (default 10m, at most 1h).")
+                description =
+                        "The drill ends after this time, unless it is resumed (default 10m, at most 1h). It ends earlier if it could no longer finish within --max.")
         String ttl = "10m";
 
         @Override

@@ -29,7 +29,7 @@ import picocli.CommandLine.Parameters;
             "",
             "A ramp has five steps. Each moves a fifth of the users, or with full-failover a fifth of the names. Users return only while the signals of the CDN are known and show few errors.",
             "A simulation ends as inconclusive after 25 seconds. A tabletop drill plays at most 24 hours. Its times count from when half of the probes fail, or from the first errors if the engine reacts earlier.",
-            "canary-record fails if a provider refuses, its name servers do not follow within 2 minutes, or the test name has other records. A freeze or a real failure ends it as inconclusive. It does not start for an observed name.",
+            "canary-record fails if a provider refuses, its name servers do not follow within 2 minutes, a hold record stops writes, or the test name has other records. A freeze or a real failure ends it as inconclusive. It does not start for an observed name.",
             "Exit 5: the drill may not start. 8: it failed.",
             "Example: trimtab drill start shadow edge-a --name www.example.com \\",
             "           --reason \"monthly drill\""
@@ -112,7 +112,7 @@ final class DrillStartCommand extends ChangeCommand {
     @Option(
             names = "--max-origin-rps",
             paramLabel = "N",
-            description = "With users: stop above this load at the origin (default: its capacity).")
+            description = "With users: stop above this load at the origin (default: its capacity less the headroom).")
     @Nullable
     Integer maxOriginRps;
 

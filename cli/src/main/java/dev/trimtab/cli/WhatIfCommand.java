@@ -29,6 +29,7 @@ import picocli.CommandLine.Option;
                 "Simulate each single failure of a CDN, one of its regions, the origin or a DNS provider, and show the resulting shares.",
         footer = {
             "",
+            "With a curve, the time to settle includes the time until 95 per cent of the resolvers follow.",
             "In a file or a pipe, the table is Markdown. Exit 2: the configuration is invalid.",
             "Example: trimtab whatif --config trimtab.yaml"
         })

@@ -60,7 +60,10 @@ final class DrillSchema {
             optional("restore", TextFormats.DURATION, "2h", "from the end of the hold to the original shares"));
 
     private static final Section APPROVALS = Section.of(
-            required("required", new Whole(0, 10), "how many people must approve, also a drill that starts by hand"),
+            required(
+                    "required",
+                    new Whole(0, 10),
+                    "how many people must approve, also a drill that starts by hand, even without a schedule"),
             optional("excludeRequester", new Flag(), "true", "the requester's own approval never counts"),
             optional(
                     "expireAfter",

@@ -19,7 +19,7 @@ public final class IncidentIndex {
     /**
      * @param right the correct reaction: {@code move}, {@code stay} or {@code mixed}
      * @param course {@code flaps} or {@code steady}. With a fault that flaps, the engine must have fewer bad minutes
-     *     and fewer writes than the naive policy
+     *     and fewer writes than the naive policy. Where nothing may move, it must not write at all
      */
     public record Line(String id, String right, String course, String sentence) {}
 

@@ -42,7 +42,12 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The routes of the console. Each request runs on a virtual thread, where it may wait for the API. */
+/**
+ * The routes of the console. Each request runs on a virtual thread, where it may wait for the API.
+ *
+ * <p>Every controller serves it. While no controller leads, it shows what this one knows, without the state of DNS
+ * writes. All text is English.
+ */
 public final class Console {
     public static final String PATH = "/console/";
 
@@ -168,7 +173,10 @@ public final class Console {
         }
     }
 
-    /** Server-sent events without content: after each event of the API, an open page reads itself again. */
+    /**
+     * Server-sent events without content: after each event of the API, an open page reads itself again. The API limits
+     * the number of its streams. A page that gets none reads itself again every five seconds.
+     */
     private static void live(Exchange exchange, Visit visit) {
         HttpServerResponse browser = exchange.context().response();
         visit.api().events().onFailure(exchange.context()::fail).onSuccess(events -> {

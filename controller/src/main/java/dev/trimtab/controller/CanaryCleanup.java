@@ -20,7 +20,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Removes the test records that a drill of kind {@code canary-record} has left, because its leader was lost or a provider
- * failed. It removes only records that it has just read with the mark of a test. Used by one thread of the leader.
+ * failed. It removes only records that it has just read with the mark of a test. Used by one thread of the leader. A
+ * removal waits while the provider cannot be read, or while a release or a hold record stops writes for the test name.
  */
 final class CanaryCleanup {
     private static final Logger LOG = LoggerFactory.getLogger(CanaryCleanup.class);

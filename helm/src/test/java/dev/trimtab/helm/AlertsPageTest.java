@@ -34,11 +34,13 @@ class AlertsPageTest {
                 The `subject` of an alert is the CDN, the provider, the drill or the session. For `failover-blocked` it is the cause,
                 such as `freeze ID`. For observed names it begins with `observe`.
 
-                - `failover` ends when all names have their share back. If the CDN was drained meanwhile, it ends when the CDN is healthy.
+                - `failover` ends when all names have their share back. If the CDN was drained or its names were set to `observe` meanwhile,
+                  it ends when the CDN is healthy.
                 - `failover-blocked` ends when its cause has been gone for a minute, and caches have followed.
                 - `external-change` ends 15 minutes after the last change, unless the changed records are still there.
                 - A fault that too few networks see for a quorum sends nothing. Only `trimtab status` shows it.
-                - PagerDuty and Alertmanager get an alarm as `critical`. PagerDuty gets a further alert each time that a problem grows,
+                - PagerDuty and Alertmanager get an alarm as `critical`. Alertmanager gets a notice as `info`.
+                  PagerDuty gets a further alert each time that a problem grows,
                   because it does not page again for an open alert. All of them are resolved at the end.
 
                 A message that is not accepted within 10 s is sent again after 5 s, then after twice as long each time, up to an hour.

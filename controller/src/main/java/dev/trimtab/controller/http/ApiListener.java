@@ -21,7 +21,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The API's port. It uses HTTPS if a certificate is configured, and plain HTTP otherwise. */
+/**
+ * The API's port. It uses HTTPS if a certificate is configured, and plain HTTP otherwise. Open streams continue when
+ * the certificate is replaced.
+ */
 final class ApiListener implements AutoCloseable {
     static final int HEADER_BYTES_MAX = 16 * 1024;
     static final int LINE_BYTES_MAX = 4 * 1024;

@@ -26,7 +26,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLSocketFactory;
 
-/** Sends notifications by mail. */
+/**
+ * Sends notifications by mail. It was tried with an SMTP server, STARTTLS and a login.
+ */
 record Mail(Receivers.Mail receiver, String installation, RunbookLinks runbooks, SSLSocketFactory tls, Duration timeout)
         implements Messenger {
     private static final String UTF_8 = StandardCharsets.UTF_8.name();

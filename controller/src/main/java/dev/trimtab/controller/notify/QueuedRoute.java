@@ -16,7 +16,7 @@ import java.util.Optional;
 final class QueuedRoute implements AutoCloseable {
     /**
      * After a receiver has answered 410 (Gone), nothing is sent for this long. Then it is tried again, in case the
-     * answer was temporary.
+     * answer was temporary. Notifications that were waiting are discarded.
      */
     static final Duration UNSUBSCRIBED_PAUSE = Duration.ofHours(24);
 

@@ -258,7 +258,10 @@ public sealed interface Drill {
         }
     }
 
-    /** Moves a test record away from the CDN at every provider of the name. No user asks for that record. */
+    /**
+     * Moves a test record away from the CDN at every provider of the name. No user asks for that record. It tests
+     * credentials, APIs and name servers, but not detection, resolvers or the other CDN.
+     */
     record CanaryRecord(SteeredName name, CdnId cdn, SortedSet<RegionId> regions) implements Drill {
         public CanaryRecord {
             regions = copy(regions);

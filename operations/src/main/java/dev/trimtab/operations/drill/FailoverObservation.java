@@ -39,6 +39,9 @@ public record FailoverObservation(
         List<String> approvers,
         List<Intervention> interventions,
         String configuration) {
-    /** The times from the verdict on one name until its plan, and until each provider had that plan. */
+    /**
+     * The times from the verdict on one name until its plan, and until each provider had that plan. At a DEGRADED CDN,
+     * the times of the providers count from the plan.
+     */
     public record Move(Duration decided, SortedMap<ProviderId, Duration> accepted) {}
 }

@@ -27,6 +27,9 @@ import java.util.function.Supplier;
 /**
  * Carries out drill runs. Every controller derives the interventions of a run from its stored state. Only the leader
  * changes that state, and a change counts only after it was stored.
+ *
+ * <p>Before the first step, the leader plans every name of the drill once. At 10,000 names, that delays one round by
+ * seconds.
  */
 final class DrillRunner {
     /** Pause between checks of the other names for failures. */

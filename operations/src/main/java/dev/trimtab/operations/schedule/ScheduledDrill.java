@@ -23,7 +23,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** Decides what a schedule asks for now. */
+/**
+ * Decides what a schedule asks for now. A skipped run is never made up for. Of the times that no leader has served,
+ * only the newest is listed, and only if the schedule has an earlier run.
+ */
 public final class ScheduledDrill {
     /** Longer than a restart or a change of leaders takes. A later start would surprise operators. */
     static final Duration LATE_MAX = Duration.ofMinutes(5);

@@ -283,7 +283,10 @@ public final class ActiveAlerts {
         }
     }
 
-    /** Name servers without the records, as {@link ActiveProblems} finds them. */
+    /**
+     * Name servers without the records, as {@link ActiveProblems} finds them. The same goes for records that resolvers
+     * do not find. An observed name that has no records at all is not reported.
+     */
     private void missingRecords() {
         if (round.names().values().stream().anyMatch(name -> impacts.withoutAddressBp(name) > 0)) {
             ActiveProblems.ofAgentsAndProviders(round).stream()

@@ -23,7 +23,8 @@ import java.util.TreeSet;
 /**
  * Lets a user's own CDNs play roles of scripts. Their kinds, limits and cache hit ratios replace those of the script,
  * and they share the traffic of these roles by their configured weights. Latencies and faults remain those of the
- * script.
+ * script. Limits by region apply to the script's regions of the same name. Where a CDN has no hit ratio, that of its
+ * role applies.
  */
 public final class RoleMapping {
     /** Keeps all roles as in the script. */

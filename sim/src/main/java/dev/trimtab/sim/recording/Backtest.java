@@ -36,6 +36,8 @@ import java.util.TreeSet;
  * configuration starts with the first published shares of the recording, or with its own weights if it lacks one of
  * those targets. Names, agents and CDNs that only one side has are left out, with a note. Targets without recorded
  * probes stay UNKNOWN. Alarms of the first ten seconds are left out, because some agents have not reported yet.
+ *
+ * <p>A recording has no load, so caches count as cold, and the demand is the configured one.
  */
 public final class Backtest {
     private static final Duration ROUND_AFTER_REPORTS = Duration.ofMillis(250);

@@ -11,8 +11,9 @@ import java.util.Optional;
 /**
  * The result of one configuration in a backtest.
  *
+ * @param verdicts changes of health of the targets in each region, including the first results
  * @param writes changes that DNS providers accepted
- * @param held decisions stopped by a safety rule or missing knowledge
+ * @param held decisions stopped by a safety rule or missing knowledge, each counted once
  * @param unhealthyShareMinutes minutes of share on targets that the configuration itself considered unhealthy
  * @param failedLookMinutes minutes of share multiplied by the ratio of failed probes: an estimate of bad user-minutes
  */

@@ -25,7 +25,7 @@ import java.util.TreeMap;
 /**
  * Estimates from probes how users were affected, in minutes of share on failing targets. One minute with all users of a
  * name on a target whose probes all fail counts as 1. This is an estimate, because there are few agents and resolvers
- * follow a DNS change with a delay.
+ * follow a DNS change with a delay. Regions count by their {@code users}, or else equally.
  */
 final class UserImpact {
     private static final double MILLIS_A_MINUTE = 60_000;

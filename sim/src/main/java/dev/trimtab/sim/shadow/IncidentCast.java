@@ -36,6 +36,9 @@ import java.util.stream.Stream;
  * <p>The name's other edges and its origin play the other CDNs and the origin, in the order of its targets. Its first
  * provider plays the DNS provider. Variants, faults inside the controller, and changes of demand, caches and capacities
  * are left out. Signals keep their present values.
+ *
+ * <p>A group of agents is played by about the same part of the networks, a probe by the probes of its kind, and an
+ * operator's drain by a drain in the copy. If the drill names regions, only the vantages there meet the faults.
  */
 final class IncidentCast {
     static final String DNS_API = "dns_api";

@@ -24,7 +24,7 @@ world:
   origin_cap: .15
 baseline: {fail: .002, rtt: 1}
 events:
-  # 15:41-18:30 (times fact); the share of failing requests is not published (estimated), a retry sometimes succeeds
+  # Invalid metadata passed all checks, and crashed the data plane minutes later. 15:41-18:30 (times fact); the share of failing requests is not published (estimated), a retry sometimes succeeds
   - {t: [11m, 3h], where: {target: A, probe: [http_app, http_static, http_miss, http_pinned, h3, rum]}, fail: .80, as: {timeout: .7, dns_timeout: .15, http_503: .15}, rtt: 3, ev: estimate, src: [S20, S28]}
   - {t: [11m, 3h], where: {target: A, probe: tcp}, fail: .40, as: {timeout: 1}, ev: estimate, src: [S20]}
   - {t: [11m, 3h], where: {target: A, probe: [dns_rec, dns_auth]}, fail: .30, as: {dns_timeout: .7, servfail: .3}, ev: estimate, src: [S20]}

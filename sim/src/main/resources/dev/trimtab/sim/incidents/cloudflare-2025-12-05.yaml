@@ -24,7 +24,7 @@ world:
 baseline: {fail: .002, rtt: 1}
 events:
   # 08:47-09:12 (fact). Our host is one of the affected 28%: for such a host all requests failed (fact), hence nearly 1 and not .28 (estimate).
-  # The change went out in seconds, so there is no ramp.
+  # A switch for one WAF rule broke one generation of proxies. The change went out in seconds, so there is no ramp.
   - {t: [7m, 32m], where: {target: A, probe: [http_app, http_static, http_miss, http_pinned, h3, rum]}, fail: .98, as: {http_500: 1}, ev: estimate, src: [S2, S3, S33]}
   # The vendor's diagnostic URL answered all the time (fact); the number is the baseline's.
   - {t: [7m, 32m], where: {target: A, probe: http_vendor}, fail: .002, ev: derived, src: [S2]}

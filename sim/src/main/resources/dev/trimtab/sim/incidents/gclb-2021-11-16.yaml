@@ -21,7 +21,7 @@ world:
   origin_cap: .15
 baseline: {fail: .002, rtt: 1}
 events:
-  # 17:35-18:08 (fact): fast 404 responses for a page that exists; the number of requests is not published
+  # A corrupt configuration passed validation. 17:35-18:08 (fact): fast 404 responses for a page that exists; the number of requests is not published
   - {t: [10m, 43m], where: {target: A, probe: [http_app, http_static, http_miss, http_pinned, h3, rum]}, fail: .97, as: {http_404: 1}, ev: estimate, src: [S5]}
   - {t: [39m, 2h3m], where: {target: A, probe: vendor_api}, state: frozen, ev: fact, src: [S5]}      # changes suspended 18:04-19:28
   - {t: [10m, 30m], where: {target: A, probe: vendor_status}, state: operational, ev: invented}

@@ -22,7 +22,7 @@ world:
   origin_cap: .15
 baseline: {fail: .002, rtt: 1}
 events:
-  # 10:04-15:10 (fact). From inside that network every target fails alike, whatever CDN it is; sizes estimated.
+  # A wrong filter rule broke one network, 10:04-15:10 (fact). From inside that network every target fails alike, whatever CDN it is; sizes estimated.
   - {t: [14m, 5h20m], where: {target: [A, B, O], probe: [http_app, http_static, http_miss, http_pinned, h3, tcp, tls, origin_direct]}, fail: .95, as: {timeout: .9, reset: .1}, unit: agent, agents: as3356, ev: estimate, src: [S39]}
   - {t: [14m, 5h20m], where: {target: [A, B], probe: [dns_rec, dns_auth]}, fail: .90, as: {dns_timeout: .9, servfail: .1}, unit: agent, agents: as3356, ev: estimate, src: [S39]}
   # their control group, which is independent of the targets, fails as well
