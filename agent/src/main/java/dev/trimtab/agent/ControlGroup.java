@@ -22,9 +22,9 @@ import java.util.Map;
  * earlier state until it ends. A new process reports no target before its first round. There are no default hosts,
  * because an installation must not depend on hosts that its operators did not choose.
  *
- * <p>If controllers waited for the next report instead, every failover would take a second longer. The targets are no
- * control group while the vantage has probed only half of them. A vantage whose packets are dropped needs two timeouts to
- * notice it.
+ * <p>If controllers waited for the next report instead, every failover would take a second longer. The targets cannot
+ * replace the references, because the vantage has probed only some of them at that moment. A vantage notices dropped
+ * packets after two timeouts.
  */
 final class ControlGroup {
     /** Probes per reference in one round: a single lost packet must not count. */

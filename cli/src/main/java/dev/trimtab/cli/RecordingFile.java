@@ -15,7 +15,8 @@ import java.util.zip.GZIPOutputStream;
 
 /**
  * A recording on disk. It consists of gzip members, each with complete lines, so that a killed recorder loses only its
- * last batch. The file never exceeds its size limit, including the last line.
+ * last batch. The file never exceeds its size limit, including the last line. A report of two checks without changes
+ * takes about 25 bytes in it.
  */
 final class RecordingFile implements AutoCloseable {
     /** Space reserved for the last line. */

@@ -17,7 +17,7 @@ import picocli.CommandLine.Spec;
         name = "enrol",
         description =
                 "Enrol this machine as a vantage: create its keys here and get its certificate from the controller that"
-                        + " issued the token.",
+                        + " issued the token. It starts no agent.",
         footer = {"", "Example: trimtab vantage enrol --token FILE"})
 final class VantageEnrolCommand implements Callable<Integer> {
     @Option(

@@ -18,7 +18,12 @@ import picocli.CommandLine.Parameters;
         description =
                 "Show the configured weights of a name, or change them in the configuration. Changing requires the"
                         + " role config-admin, and a configuration that is managed through the API.",
-        footer = {"", "Example: trimtab weights www.example.com edge-a=70 edge-b=30"})
+        footer = {
+            "",
+            "Exit 5: the configuration is a file; the message names the lines to change.",
+            "",
+            "Example: trimtab weights www.example.com edge-a=70 edge-b=30"
+        })
 final class WeightsCommand extends ChangeCommand {
     @Parameters(index = "0", paramLabel = "NAME", converter = NameArgument.class)
     String name = "";

@@ -33,6 +33,15 @@ final class VariableTest {
 
     private static final String PROXIES = """
 
+            ## Memory
+
+            The heap is at most 384 MiB for a controller, and 64 MiB for an agent, which is enough for 1,000 targets. These
+            limits do not grow with the machine or container.
+
+            - On Linux, set `JAVA_OPTS=-Xmx1g` in the service's file in `/etc/default`. For an agent, also raise `MemoryMax` with
+              `systemctl edit trimtab-agent`.
+            - Images ignore `JAVA_OPTS`. Set `JDK_JAVA_OPTIONS=-Xmx1g`, with the chart in `extraEnv`, and raise the memory limit.
+
             ## Proxies
 
             `HTTPS_PROXY`, `HTTP_PROXY` and `NO_PROXY`, also in lower case, mean the same as for curl and Go.

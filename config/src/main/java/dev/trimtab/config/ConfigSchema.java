@@ -154,8 +154,8 @@ final class ConfigSchema {
             required(
                     "kind",
                     new Choice(List.of("edge", "origin", "static")),
-                    "a delivery network, your own servers, or a sorry page at another vendor. Agents only connect to a"
-                            + " sorry page, which decides nothing"),
+                    "a delivery network, your own servers, or a sorry page at another vendor. Probes of a"
+                            + " sorry page move no users"),
             optional(
                     "capacity",
                     Section.of(
@@ -205,7 +205,9 @@ final class ConfigSchema {
                             required("warm", TextFormats.SHARE, "cache hit ratio in normal use"),
                             required("cold", TextFormats.SHARE, "cache hit ratio after a time without traffic")),
                     "",
-                    "cache hit ratios, which limit each step towards this CDN to the load that the origin can handle"),
+                    "cache hit ratios, which limit each step towards this CDN to the load that the origin can handle."
+                            + " Without them or a signal, its misses do not count. A cold cache counts as warm after 5 to 30"
+                            + " minutes, sooner with more users"),
             optional(
                     "warm",
                     new Range(Amount.PERCENT, "0%", "10%"),
@@ -215,7 +217,8 @@ final class ConfigSchema {
                     "sorryAfter",
                     TextFormats.DURATION,
                     "2m",
-                    "for kind static: how long all other targets must have failed before users get this page"),
+                    "for kind static: how long all other targets must have failed before users get this page. They leave a"
+                            + " target for it only while nine of ten requests fail there"),
             optional(
                     "endsOn",
                     TextFormats.DATE,

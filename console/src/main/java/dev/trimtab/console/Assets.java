@@ -14,7 +14,7 @@ import java.util.zip.CRC32;
  * The style sheet, the script and the icon. Pages and forms work without the script. It reads an open page again after
  * each event and every five seconds. Libraries for this and for plots would be larger than the whole console.
  *
- * <p>htmx and uPlot have 100 KB together, and the update in place would need an extension of htmx.
+ * <p>For example, htmx and uPlot have 100 KB together, and htmx needs an extension to update a page in place.
  */
 final class Assets {
     private static final Map<String, String> TYPES = new TreeMap<>(Map.of(

@@ -13,6 +13,9 @@ import org.jdbi.v3.core.Handle;
 /**
  * The revisions of the configuration in the store, for controllers that are configured by the API. The newest intact
  * revision is in force. A revision older than one seen before never comes into force. Revisions are never overwritten.
+ *
+ * <p>Most installations review and roll out a file. The API is for those that have no place for one, and for sites that
+ * must change at the same time.
  */
 public final class Configurations {
     private static final String ALL = "SELECT revision, at_ms, actor, reason, body, seal FROM configuration";

@@ -218,10 +218,11 @@ public final class Store implements AutoCloseable {
     }
 
     /**
-     * Restores missing data from this controller's memory when the database lost acknowledged changes, because a lagging
-     * standby was promoted or an old snapshot was restored. The counters of changes are then older, too, so they cannot
-     * reveal the loss: a new start time of the server does. Several controllers may do this in any order, because ids are
-     * never reused, an ended intervention never restarts, and plans are ordered by generation.
+     * Restores missing data from this controller's memory when the database lost acknowledged changes, because a
+     * lagging standby was promoted or an old snapshot was restored. The counters of changes are then older, too, so
+     * they cannot reveal the loss: a new start time of the server does. Several controllers may do this in any order,
+     * because ids are never reused, an ended intervention never restarts, and plans are ordered by generation. Each
+     * controller reads all plans once for this, also after a normal restart of the server.
      */
     private Optional<Event> restoreLostData(Handle handle) {
         int restoredPlans = plans.restoreMissing(handle);

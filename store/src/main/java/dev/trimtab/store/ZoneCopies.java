@@ -11,8 +11,9 @@ import java.util.TreeMap;
 
 /**
  * Lets controllers exchange the content of their embedded zones through a shared PostgreSQL, in parts that are
- * authenticated with a MAC. The store does not interpret the parts; each reader verifies the MAC. A part can be
- * overwritten only by a controller that has read its current version.
+ * authenticated with a MAC. The store does not interpret the parts; each reader verifies the MAC. So an administrator
+ * of the database can delete parts, but cannot forge them. A part can be overwritten only by a controller that has read
+ * its current version.
  *
  * <p>This is a second path beside the cluster. A failure of this table alone does not mark the store as unavailable.
  */

@@ -25,8 +25,8 @@
  *       has signed out until that session ends.
  * </ul>
  *
- * <p>States and shares are JSON, because they are always read as a whole: normalised tables would only add statements and
- * migrations. etcd and the Kubernetes API limit an object to 1.5 MB.
+ * <p>States and shares are JSON, because they are always read as a whole: normalised tables would only add statements
+ * and migrations. The store is not in etcd or the Kubernetes API, which limit an object to 1.5 MB.
  */
 @NullMarked
 package dev.trimtab.store;

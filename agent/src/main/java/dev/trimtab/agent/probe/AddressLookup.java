@@ -41,9 +41,10 @@ import org.xbill.DNS.Type;
  * by the resolvers' late answer, or by the name servers of its zone.
  *
  * <p>The C library is not used for this: it repeats a lost query only after seconds, and the confirmation would wait
- * for the same lookup. The hosts file comes first. Names without a dot, and names of {@code probeAt} that do not exist
- * as typed, are left to the C library because of search domains. If the name servers cannot be found either, a working
- * page counts for 15 s, because a resolver restarts within seconds.
+ * for the same lookup. With 5 % packet loss, nine of ten failed probes were such lookups, and users left healthy CDNs.
+ * The hosts file comes first. Names without a dot, and names of {@code probeAt} that do not exist as typed, are left to
+ * the C library because of search domains. If the name servers cannot be found either, a working page counts for 15 s,
+ * because a resolver restarts within seconds.
  *
  * <p>Shorter limits for the C library ({@code RES_OPTIONS}) do not help, because their minimum is a second. A lookup without
  * any answer must count as a failure, or a CDN whose name servers are dead would keep its users.

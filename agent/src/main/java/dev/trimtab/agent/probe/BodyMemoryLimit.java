@@ -6,7 +6,7 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Limits the memory for bodies that are being read, per CDN. A CDN that stalls in the middle of a thousand large pages
- * uses up its own share and not the heap.
+ * uses up its own share and not the heap. The share is an eighth of the heap, and further probes of that CDN are blind.
  */
 final class BodyMemoryLimit {
     private final long bytesMax;

@@ -47,9 +47,11 @@ import org.jspecify.annotations.Nullable;
  * <p>New checks are probed faster because no users can move to a target that no quorum knows. Other checks never are:
  * {@code fall} counts probes, so with random errors more probes cause more wrong verdicts.
  *
- * <p>In a simulation with 10 % of random errors, probing four times as often after an unconfirmed failure raised the wrong
- * verdicts of ten days from 204 to 297. It found a CDN that fails half of all requests only three seconds sooner. New checks
- * get no smaller {@code rise} either, because the setting would then have two meanings.
+ * <p>In a simulation with 10 % of random errors, we probed four times as often after an unconfirmed failure. Wrong
+ * verdicts rose from 204 to 297 in ten days. A CDN that failed half of all requests was found only three seconds
+ * sooner. One more probe after {@code fall} found it no sooner at all. New checks get no smaller {@code rise} either,
+ * because the setting would then have two meanings. The doubled rate costs {@code rise / 2} more probes, and a new
+ * target counts as healthy after half as many intervals: with the defaults, after 27 s instead of 55 s.
  */
 public final class ProbeScheduler {
     private record Due(Instant at, CheckId check) {}

@@ -8,8 +8,9 @@ import java.util.Map;
  * Slots for concurrent probes. Half of them are divided equally among the CDNs, the other half is shared. When all
  * probes of one CDN hang, the others still have slots. Not thread-safe.
  *
- * <p>Without shares, a CDN at which every request hangs takes all slots within seconds, just when users must move to another
- * one. More slots would only need a larger outage for that.
+ * <p>Without this division, a CDN that hangs would take all slots within seconds, just when users must move to another
+ * one. With more slots, the same would happen with more checks. If one of two CDNs hangs, it gets 384 of 512 slots.
+ * With a timeout of 4 s, 2,500 of its checks then take 26 s.
  */
 final class ProbeSlots {
     private final int max;

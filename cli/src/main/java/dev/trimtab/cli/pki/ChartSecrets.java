@@ -31,8 +31,9 @@ import org.bouncycastle.asn1.x509.GeneralName;
  * The keys and certificates of an installation with the Helm chart. What is missing is created, and a certificate is renewed after
  * half of its life. A key is never replaced, and no secret is deleted.
  *
- * <p>Templates do not create them: they would change whenever the chart is rendered, and stay in the release's history. The
- * chart offers its agents no way without certificates, because most people would choose the easier one.
+ * <p>Templates do not create them: they would change whenever the chart is rendered, and stay in the release's history.
+ * The chart's agents always need certificates. If they could also connect to the cluster's port, most people would
+ * choose that, because it is easier.
  *
  * @param prefix of the secrets' names
  * @param log receives a line for each secret

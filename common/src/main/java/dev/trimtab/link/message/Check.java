@@ -50,7 +50,10 @@ public record Check(
         this(id, ProbeKind.APPLICATION, answer, probeAt, request, assertions, detect);
     }
 
-    /** The check of a new target, to which all rules apply at once. */
+    /**
+     * The check of a new target, to which all rules apply at once. An assertion about the certificate tells this to the
+     * agent. So a check without TLS, or of an address, is treated like that of an earlier target.
+     */
     Check ofNewTarget() {
         boolean encrypted = request.scheme() == RequestSpec.Scheme.HTTPS && (kind.sendsHttp() || kind == ProbeKind.TLS);
         // Every version compares the addresses in a certificate as browsers do.

@@ -7,7 +7,8 @@ import java.util.regex.Pattern;
  * The owner of a certificate, written {@code vantage/NAME} or {@code gateway/NAME}. The certificate's folder has the
  * same name.
  *
- * <p>A SPIFFE id is a similar URI, with a trust domain that no installation has needed yet. It can be mapped later.
+ * <p>A vantage's certificate has this name in a URI. That is no SPIFFE id, because no installation has needed a trust
+ * domain.
  *
  * @param name letters, digits and hyphens, at most 63: it becomes the name of a folder and a part of a URI
  */

@@ -33,9 +33,9 @@ import org.slf4j.LoggerFactory;
  * Reads the newest report of each vantage from a Hazelcast map, into which any client can write. A report is accepted
  * only if a configured vantage signed it, it refers to a known assignment, and it is newer than the previous one.
  *
- * <p>Map events contain the new value. The map itself is read only after a reconnection and in slow checks for missed
- * events, never in a round. Each vantage has one value, which the next one replaces, so this needs no cache library. A near
- * cache of objects would let any client make members create objects of other classes.
+ * <p>Map events contain the new value. The map itself is read at the start, and at each sweep while no report arrives.
+ * A round never reads it. Each vantage has one value, which the next one replaces, so this needs no cache library. A
+ * near cache of objects would need deserialisation, with which any client could create objects of other classes.
  */
 public final class ClusterFeed implements ObservationFeed, AutoCloseable {
     /** Callbacks on a cluster thread; they must not block. */

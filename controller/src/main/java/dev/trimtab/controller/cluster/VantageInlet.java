@@ -131,7 +131,10 @@ public final class VantageInlet {
         return feed.knows(vantage);
     }
 
-    /** The signed assignment of a vantage. */
+    /**
+     * The signed assignment of a vantage. It comes from this process, never from the cluster's map, which any client
+     * can write.
+     */
     public Optional<byte[]> assignment(VantageId vantage) {
         return assignments.sealed(vantage);
     }

@@ -25,7 +25,7 @@ import java.util.function.ToIntFunction;
  * Runs writes on virtual threads, at most one for each name and provider, and for each provider as many as its API
  * accepts in parallel. A slow provider does not delay the others.
  *
- * <p>Platform threads would be thousands that mostly wait.
+ * <p>The threads are virtual, because there can be thousands, and they mostly wait.
  */
 public final class WriteThreads implements WriteLanes, AutoCloseable {
     /** Threads of a provider that routine reads leave free for changed plans. */

@@ -14,8 +14,8 @@ import java.util.regex.Pattern;
  * The receivers of notifications, from the process's environment variables.
  *
  * <p>They are not in the configuration, although that would need no restart. Controllers in different networks need
- * different receivers, and whoever writes the configuration could reach internal servers. Alerts from Prometheus alone would
- * need a working Prometheus.
+ * different receivers, and whoever writes the configuration could redirect the alerts. The controller sends
+ * notifications itself, so that they also arrive while Prometheus is down.
  *
  * @param services get each notification until they accept it
  * @param alertmanagers all instances of a cluster, which remove duplicates themselves

@@ -52,8 +52,8 @@ import java.util.TreeMap;
  * <p>So nothing that {@link #propose} reads may be changed by the step of another name in the same round. The second
  * half is not parallel, because the number of names that leave a CDN must not depend on timing.
  *
- * <p>Plans are not handed to the loop while others are still being made. That started the first write a few milliseconds
- * earlier, and needed its own scheduler.
+ * <p>Plans are not handed to the loop while others are still being made. That would start the first write only a few
+ * milliseconds earlier, and would need its own scheduler.
  */
 public final class Reconciler {
     /** Regions that leave a CDN within this time do so because of the same fault. */

@@ -12,8 +12,9 @@ import org.jspecify.annotations.Nullable;
  * States of up to {@value PackedTable#ROWS} checks of one vantage, stored by field. A {@link CheckState} object is
  * created only when a state has to be computed. Immutable: a {@link Draft} makes the next version.
  *
- * <p>As objects, the states of three vantages with 10 000 names filled the heap. With one array for all checks, a single probe
- * would copy 40 000 rows. A new field of {@link CheckState} needs a column here and in the draft.
+ * <p>As objects, a report line and its state took about 700 bytes, so three vantages with 10 000 names filled the heap.
+ * With one array for all checks, a single probe would copy 40 000 rows. A new field of {@link CheckState} needs a
+ * column here and in the draft.
  */
 final class CheckStatePage {
     private static final int COMPLETED = 0;

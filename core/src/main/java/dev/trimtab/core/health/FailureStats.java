@@ -292,8 +292,8 @@ final class FailureStats {
 
     /**
      * Sums all networks, but counts the {@code trim} worst ones as no worse than the next. Leaving them out would
-     * underestimate a real fault, because by chance some network is always the worst. In a replayed brownout, a region with
-     * 6 % of failures then waited 20 minutes longer.
+     * underestimate a real fault, because by chance some network is always the worst. In a replay without them, a
+     * region with 6 % of failures waited 20 minutes longer.
      */
     private static ProbeCounts capped(int trim, List<ProbeCounts> worstFirst) {
         double most = trim < worstFirst.size() ? worstFirst.get(trim).ratio() : 0;

@@ -11,7 +11,8 @@ import java.util.TreeMap;
 /**
  * Merges the networks of vantages that connect from the same public address. Vantages behind one uplink would otherwise
  * form a quorum of their own when that uplink fails. All vantages of the merged networks are affected, because it is
- * unknown which of the configured AS numbers is wrong.
+ * unknown which of the configured AS numbers is wrong. Only a gateway sees these addresses, so agents that are clients
+ * of the cluster are never merged.
  */
 public final class SharedAddresses {
     private SharedAddresses() {}

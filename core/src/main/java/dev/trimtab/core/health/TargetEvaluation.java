@@ -40,10 +40,11 @@ final class TargetEvaluation {
     private static final double BROWNOUT_RATIO_MAX = 0.25;
 
     /**
-     * Probability, per test, of calling a brownout an outage. With six networks, a brownout of one request in five makes
-     * four of them fail twice in a row every few hours, so one more probe is required. Three networks have too few probes
-     * for that; two of three are enough there. In practice, 4 of 6 networks need one more probe, and half of them need
-     * eight. With 0.5 %, a path on which 18 % of the cache misses failed counted as an outage after two hours.
+     * Probability, per test, of calling a brownout an outage. With six networks, a brownout of one request in five
+     * makes four of them fail twice in a row every few hours, so one more probe is required. Three networks have too
+     * few probes for that; two of three are enough there. If exactly half of the networks see failures, eight probes
+     * are needed. With a probability of 0.5 %, a path on which 18 % of the cache misses failed counted as an outage
+     * after two hours.
      */
     private static final double OUTAGE_ALPHA = 0.0005;
 

@@ -330,7 +330,8 @@ public final class CapacityLimits {
 
     /**
      * Regions with their part of the users. When the parts are not configured, each region is checked as if it had all
-     * users. This is safe but imprecise. Otherwise a region without users, such as {@code default}, does not count.
+     * users. This is safe but imprecise. When they are configured, a region without users does not count; that can also
+     * be {@code default}.
      */
     private List<SortedMap<RegionId, Double>> views(List<RegionId> regions) {
         if (regions.size() > 1 && regions.stream().anyMatch(region -> spec.usersBp(region) > 0)) {

@@ -12,6 +12,9 @@ package dev.trimtab.core.plan;
 public enum ShareDivision {
     /** Any division by weights. */
     WEIGHTS,
-    /** One target at a time. A failover moves all users at once; a return does, too, after the hold-down. */
+    /**
+     * One target at a time. A failover moves all users at once; a return does, too, after the hold-down. The target
+     * with the largest weight gets the users; of equal ones, the first by name.
+     */
     ONE_OF
 }

@@ -24,8 +24,8 @@ public final class TargetComparison {
     static final double GAIN_MIN = 0.04;
 
     /**
-     * From this failure ratio on, all but a small share is moved. With half of the users on a CDN that failed three requests
-     * in ten for hours, the damage was four times that of a complete failover.
+     * From this reduction of failed requests on, all but a small share is moved. In a replay, a CDN failed 30 % of the
+     * requests for hours. Leaving half of the users there did four times the damage of a complete failover.
      */
     static final double LARGE = 0.20;
 

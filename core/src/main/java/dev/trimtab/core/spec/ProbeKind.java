@@ -10,9 +10,15 @@ public enum ProbeKind {
     CACHED_OBJECT,
     /** A URL that was never requested before, so that the edge must fetch it from the origin. */
     FORCED_MISS,
-    /** The origin as the CDN reaches it. Runs on origins only, and helps to find out where a fault lies. */
+    /**
+     * The origin as the CDN reaches it, usually with a secret header. Runs on origins only, and helps to find out where
+     * a fault lies.
+     */
     ORIGIN_BEHIND,
-    /** The origin as users would reach it directly. Runs on origins only, and shows whether users can be sent there. */
+    /**
+     * The origin as users would reach it directly, with a certificate that they trust. Runs on origins only, and shows
+     * whether users can be sent there.
+     */
     ORIGIN_PUBLIC,
     /**
      * A request directly to a known edge address, without the target's DNS. Helps to separate DNS faults from edge
@@ -27,7 +33,7 @@ public enum ProbeKind {
     DNS_RECURSIVE,
     /** The target's host name at its authoritative servers. */
     DNS_AUTHORITATIVE,
-    /** The vendor's status page. Shown beside the measurements; never a vote. */
+    /** The vendor's status page, read once for each CDN. Shown beside the measurements; never a vote. */
     VENDOR_STATUS;
 
     /** The name in the configuration. */

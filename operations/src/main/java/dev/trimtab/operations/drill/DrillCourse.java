@@ -18,9 +18,9 @@ import java.util.Optional;
  * <p>The way back is stored before any user moves. A drill ends with its leader: the next one ends it in its first
  * round, and without a leader its effect lapses after a minute.
  *
- * <p>A next leader that continued the drill would move more users just when a controller is lost, and measure the change of
- * leaders. If the effect only lapsed, users would stay away for up to a minute longer. Runs that have not begun, or whose
- * users return already, pass to the next leader.
+ * <p>If the next leader continued the drill, it would move more users just after the loss of a controller. The measured
+ * times would also include the change of leaders. If the effect only lapsed, users would stay away for up to a minute
+ * longer. Runs that have not begun, or whose users return already, pass to the next leader.
  */
 public final class DrillCourse {
     /** How often the leader renews a running drill. */

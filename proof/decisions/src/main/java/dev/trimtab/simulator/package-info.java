@@ -23,9 +23,9 @@
  * <p>At the end, the zone must equal the plan of a controller with perfect knowledge. Not covered are real time,
  * threads, sockets, clock jumps in leases, and providers that hold one answer.
  *
- * <p>A seed also has capacities, caches, users by region, sometimes a sorry page, and resolvers that follow after one TTL,
- * later or never. In some seeds, one CDN fails and recovers after the repair. A name is written at most once in a round. A
- * write ends in the round that starts it, unless its process is paused.
+ * <p>A seed also has capacities, caches, users by region, sometimes a sorry page, and resolvers that follow after one
+ * TTL, later or never. In some seeds, one CDN fails and recovers after the repair. A further rule is that a name is
+ * written at most once in a round. A simulated write ends in the round that starts it, unless its process is paused.
  */
 @NullMarked
 package dev.trimtab.simulator;

@@ -46,8 +46,8 @@ import org.xbill.DNS.Update;
  * the records were read back.
  *
  * <p>Both address families change in one message, which deletes the family that the new target lacks. Otherwise users
- * with IPv6 would stay on the failing CDN, and many origins have no IPv6. A plan never deletes the last address, and
- * never turns a CNAME into addresses.
+ * with IPv6 would stay on the failing CDN, and many origins have no IPv6. Users who have only IPv6 get no address while
+ * such a target is in use. A plan never deletes the last address, and never turns a CNAME into addresses.
  */
 public final class Rfc2136Provider extends ServiceAdapter {
     public static final Capabilities CAPABILITIES = new Capabilities(
