@@ -36,7 +36,7 @@ final class ManualCheck {
 
     /** A program where a shell expects one, or where a message suggests one, and its arguments. */
     private static final String CALL =
-            "(?m)(?:^|[|;&({]|\\$ |-- |: |\\b(?:sudo|do|then|if|until|while) |-u \\S+ |\\w=\\S* |-jar )"
+            "(?m)(?:^|[|;&({]|\\$ |-- |: |\\b(?:sudo|exec|do|then|if|until|while) |-u \\S+ |\\w=\\S* |-jar )"
                     + " *(?:[\\w./]*/)?(trimtab-agent|trimtab|make|helm)(?:\\.jar)? +((?:\"[^\"]*\"|'[^']*'|[^\\n|;&()<>#\"'])*)";
 
     /** What the reader or a shell replaces. */
@@ -124,6 +124,14 @@ final class ManualCheck {
                     groups("^(--[a-z][a-z-]*)", code),
                     option -> options.contains(option) || blocks.indexOf(option) >= 0));
         }
+        return found.stream().distinct().toList();
+    }
+
+    /** A sentence for each mistake of a script, or of a file for another program. Only what is ours is checked. */
+    List<String> mistakesOfExample(String text) {
+        List<String> found = new ArrayList<>(names(text));
+        found.addAll(commands(text, true));
+        groups("`([^`\\n]+)`", text).forEach(span -> found.addAll(commands(span, false)));
         return found.stream().distinct().toList();
     }
 

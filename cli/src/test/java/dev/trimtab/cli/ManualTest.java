@@ -3,8 +3,12 @@ package dev.trimtab.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import java.io.File;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +24,7 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * What the pages name exists, and the manual stays short. TidyTest checks the links between pages.
@@ -61,6 +66,66 @@ class ManualTest {
         assertThat(files).contains("Makefile", "script/run-tests", "helm/trimtab/values.yaml");
         assertThat(findings(file -> !file.endsWith(".png"), check::missingPages))
                 .isEmpty();
+    }
+
+    /** OperatePageIT runs requests.sh, whose paths are put together by the shell. */
+    @Test
+    void examples_name_only_what_the_product_has() {
+        assertThat(findings(
+                        file -> file.matches("docs/examples/.*\\.(sh|yaml|tf)") && !file.endsWith("/requests.sh"),
+                        check::mistakesOfExample))
+                .isEmpty();
+        assertThat(check.mistakesOfExample("""
+                        # Set TRIMTAB_STAT, then run `trimtab stauts`. `lenient: true` is not ours.
+                        exec trimtab names --x
+                        """))
+                .containsExactly(
+                        "unknown variable: TRIMTAB_STAT",
+                        "unknown argument of trimtab names: --x",
+                        "unknown argument of trimtab: stauts");
+    }
+
+    private Stream<String> scripts() {
+        return files.stream().filter(file -> file.matches("docs/examples/.*\\.sh"));
+    }
+
+    @ParameterizedTest
+    @MethodSource("scripts")
+    void example_scripts_are_valid_bash(String file) throws Exception {
+        Process bash = new ProcessBuilder("bash", "-n", PROJECT.resolve(file).toString())
+                .redirectErrorStream(true)
+                .start();
+
+        assertThat(new String(bash.getInputStream().readAllBytes(), StandardCharsets.UTF_8))
+                .isEmpty();
+        assertThat(bash.waitFor()).isZero();
+    }
+
+    private Stream<String> documents() {
+        return files.stream().filter(file -> file.matches("docs/examples/.*\\.(yaml|json)"));
+    }
+
+    @ParameterizedTest
+    @MethodSource("documents")
+    void example_documents_can_be_parsed(String file) throws IOException {
+        ObjectMapper format = file.endsWith(".json") ? new ObjectMapper() : new YAMLMapper();
+
+        assertThat(format.readerFor(JsonNode.class)
+                        .<JsonNode>readValues(check.read(file))
+                        .readAll())
+                .isNotEmpty()
+                .allMatch(JsonNode::isObject);
+    }
+
+    @Test
+    void examples_install_the_present_version() throws IOException {
+        JsonNode chart = new YAMLMapper().readTree(check.read("helm/trimtab/Chart.yaml"));
+        String version = chart.path("version").asText();
+
+        assertThat(check.read("docs/examples/argo-cd.yaml")).contains("targetRevision: " + version + "\n");
+        assertThat(check.read("docs/examples/flux.yaml")).contains("{ tag: " + version + " }");
+        assertThat(check.read("docs/examples/docker-run.sh"))
+                .contains("trimtab-controller:" + chart.path("appVersion").asText() + "\n");
     }
 
     @Test
