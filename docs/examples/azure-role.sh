@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Creates the role Trimtab with the least rights for Traffic Manager and Azure DNS in one resource group, and a service
-# principal with this role. Its key goes into azure.json, for a credential of type file. It needs `az login`, and the right to
-# create roles and applications. We have never run it against Azure.
+# principal with this role. Its key goes into azure.json, for a credential of type file. It needs jq, `az login`, and the right to
+# create roles and applications and to assign roles. We have never run it against Azure.
 set -euo pipefail
 
 [[ $# == 2 ]] || { echo "usage: azure-role.sh SUBSCRIPTION_ID RESOURCE_GROUP" >&2; exit 2; }
@@ -26,5 +26,15 @@ az role definition create --role-definition '{
   ]}'
 
 # The name is new each time, because this command changes an existing principal of the same name.
-umask 077
-az ad sp create-for-rbac --name "trimtab-$(date +%s)" --role Trimtab --scopes "$scope" --output json >azure.json
+key=$(az ad sp create-for-rbac --name "trimtab-$(date +%s)" --output json)
+(umask 077 && echo "$key" >azure.json)
+app=$(jq -er .appId azure.json)
+
+# Azure needs a while until all its servers know a new role and a new principal.
+assign=(az role assignment create --assignee "$app" --role Trimtab --scope "$scope")
+for _ in {1..30}; do
+  "${assign[@]}" && exit 0
+  sleep 10
+done
+echo "The role is not assigned yet. Run this later: ${assign[*]}" >&2
+exit 1

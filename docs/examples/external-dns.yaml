@@ -7,5 +7,6 @@
 extraArgs:
   # This also excludes all names below it.
   - --exclude-domains=www.example.com
-  # With --regex-domain-filter, the line above has no effect. Use this one, which excludes only the name itself:
+  # With --regex-domain-filter, the line above has no effect. Use this one, which excludes only the name itself.
+  # Never use it with --domain-filter: it turns that filter off, so external-dns would manage all zones that its key can reach.
   # - --regex-domain-exclusion=^www\.example\.com$

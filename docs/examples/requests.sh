@@ -33,7 +33,7 @@ api "freezes/$id" -X DELETE | jq -r .state
 id=$(api pins -d '{"name":"www.steer.example.com","shares":{"edge-b":10000},"ttl":"1h","reason":"INC-42"}' | jq -r .id)
 api "pins/$id" -X DELETE | jq -r .state
 
-# 8. Change a weight for good
+# 8. Change a weight permanently
 weights='{"weights":{"edge-a":30,"edge-b":70},"reason":"contract"}'
 api "names/www.steer.example.com/weights?dryRun=true" -X PATCH -d "$weights" | jq .change.regions
 api names/www.steer.example.com/weights -X PATCH -d "$weights" | jq -r .revision

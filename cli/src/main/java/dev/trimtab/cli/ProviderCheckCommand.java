@@ -50,9 +50,7 @@ import picocli.CommandLine.Parameters;
         footer = {
             "",
             "Exit 0: no problem, possibly warnings. 1: a problem. 7: no problem found, but some checks were not possible.",
-            "",
             "-o json lists providers with provider, type, zone and checks. A check has check, name, grade (good, warning, unknown, problem), found and mend. --rehearse adds scratch, passed, left (remaining records) and seconds for each step.",
-            "",
             "Example: trimtab provider check www.example.com --config trimtab.yaml"
         })
 final class ProviderCheckCommand extends OfflineCommand {

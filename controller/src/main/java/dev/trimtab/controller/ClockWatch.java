@@ -13,7 +13,8 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Compares this controller's clock with those of other machines. Providers refuse signatures of a wrong clock, so another
- * controller should lead then. It takes over within two lease durations. Without one, this controller keeps trying.
+ * controller should lead then. The other one takes over within two lease durations. If there is none, this controller
+ * keeps trying to write.
  */
 final class ClockWatch implements AutoCloseable {
     private static final Duration EVERY = Duration.ofSeconds(2);

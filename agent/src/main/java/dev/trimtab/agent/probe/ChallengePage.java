@@ -11,14 +11,22 @@ import java.util.Optional;
  * body; and, on a page that lacks the customer's expected content, general phrases of challenge pages.
  *
  * <p>A pattern must not occur in healthy pages. Those also have Cloudflare's scripts below
- * {@code /cdn-cgi/challenge-platform/scripts/} and {@code __CF$cv$params} (its page "JavaScript detections"), Imperva's
- * {@code /_Incapsula_Resource}, {@code x-iinfo} and {@code x-cdn} (github.com/microlinkhq/is-antibot/pull/60), and
- * Akamai's cookies {@code _abck}, {@code bm_sz} and {@code ak_bmsc}.
+ * {@code /cdn-cgi/challenge-platform/scripts/} and {@code __CF$cv$params}, Imperva's {@code /_Incapsula_Resource},
+ * {@code x-iinfo} and {@code x-cdn}, and Akamai's cookies {@code _abck}, {@code bm_sz} and {@code ak_bmsc}.
  *
- * <p>Sources: {@code cf-mitigated} is from Cloudflare's page "Detect a Challenge Page response", and {@code
- * x-amzn-waf-action} from AWS WAF's ChallengeAction. Akamai's {@code sec-cp-challenge} with status 428 is from
- * docs.hypersolutions.co, and Imperva's "Pardon Our Interruption" from github.com/daijro/camoufox/issues/90. The
- * vendors do not document the other patterns; they are from stored copies of such pages.
+ * <p>Patterns without a source below are not documented by their vendors. They are from stored copies of such pages.
+ *
+ * <ul>
+ *   <li>{@code cf-mitigated}:
+ *       https://developers.cloudflare.com/cloudflare-challenges/challenge-types/challenge-pages/detect-response
+ *   <li>Cloudflare in healthy pages:
+ *       https://developers.cloudflare.com/cloudflare-challenges/challenge-types/javascript-detections/
+ *   <li>{@code x-amzn-waf-action}: https://docs.amazonaws.cn/waf/latest/APIReference/API_ChallengeAction.html
+ *   <li>{@code sec-cp-challenge} with status 428, not from Akamai itself:
+ *       https://docs.hypersolutions.co/akamai-web/handling-428-status-code-sec-cpt
+ *   <li>"Pardon Our Interruption": https://github.com/daijro/camoufox/issues/90
+ *   <li>Imperva in healthy pages: https://github.com/microlinkhq/is-antibot/pull/60
+ * </ul>
  */
 final class ChallengePage {
     /** Challenge pages are recognisable near their beginning; searching further would slow down every healthy probe. */

@@ -14,8 +14,11 @@ import java.util.List;
  * <p>With a random choice, one page load could use two CDNs, and errors could not be attributed to one. A hash ring
  * would move more clients than necessary. The shares are right on average over many subnets.
  *
- * <p>An answer with all targets would let clients choose, so there would be no shares. The hash is no secret: to pick a
- * subnet that gets a certain CDN gives no advantage.
+ * <p>A resolver that sends no client subnet and asks over both IPv4 and IPv6 counts as two clients. With shares of 70 and
+ * 30 %, these get different CDNs for 42 % of the names (2 × 0.7 × 0.3).
+ *
+ * <p>An answer with all targets would let clients choose, so there would be no shares. The hash is no secret, because a
+ * client gains nothing by choosing its CDN.
  */
 final class ClientChoice {
     /** IPv4 clients of one /24, and IPv6 clients of one /56, count as one client, as in RFC 7871 §11.1. */

@@ -24,7 +24,7 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Decides what a schedule asks for now. A skipped run is never made up for. Of the times that no leader has served,
+ * Decides what a schedule asks for now. A skipped run is never repeated. Of the times that no leader has served,
  * only the newest is listed, and only if the schedule has an earlier run.
  */
 public final class ScheduledDrill {

@@ -25,6 +25,11 @@ import java.util.Optional;
 /**
  * A file with an account in one of the forms that Google's own tools write. It is read again for each token, so that a
  * replaced file is used from the next token on.
+ *
+ * <p>Its {@code type} is {@code service_account} for a key, {@code external_account} for a federation, or {@code
+ * authorized_user} after {@code gcloud auth application-default login}. With {@code --impersonate-service-account=ACCOUNT},
+ * that command writes an {@code impersonated_service_account}. A federation impersonates an account if it has {@code
+ * service_account_impersonation_url}.
  */
 record AccountFile(Http http, InstantSource clock, SecretFile file) implements Session.Issuer<AccessToken> {
     private static final String TOKEN_URL = "https://oauth2.googleapis.com/token";

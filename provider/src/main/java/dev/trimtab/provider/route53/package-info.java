@@ -4,7 +4,8 @@
  * <p>AWS' rules, from its pages on quotas (read 2026-12) and throttling (2026-07-30): a batch has at most 1,000 records
  * and 32,000 characters, a set identifier 128 characters, and a name and type 100 records. A deletion needs the exact
  * values. Weights that are all zero are answered evenly. Records for the countries BV, CX, EH and HM are refused.
- * Throttling names no pause. A protected record set refuses every change (Developer Guide, rrset-protection).
+ * Throttling names no pause. A protected record set refuses every change
+ * (https://docs.aws.amazon.com/Route53/latest/DeveloperGuide/rrset-protection.html).
  *
  * <p>The mark of a name is in its set identifiers, because a TXT record for each name would double the changes of a
  * failover. UPSERT is not used: it counts twice and overwrites anything. A name without records has nothing to delete,

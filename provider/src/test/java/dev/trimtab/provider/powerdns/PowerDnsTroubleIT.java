@@ -45,7 +45,7 @@ class PowerDnsTroubleIT extends SampleSets {
     private static final String ZONE_PATH = "/api/v1/servers/localhost/zones/" + ZONE;
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
-    /** The defaults are 20, 20 and 60 s. */
+    /** The defaults are 20, 20 and 60 s. With them, a second server of 4.7.3 answered the old plan for 20.4 to 20.8 s. */
     private static final String[] CACHES = {"cache-ttl=3", "query-cache-ttl=3", "negquery-cache-ttl=3"};
 
     private static Optional<PowerDnsServer> running = Optional.empty();
