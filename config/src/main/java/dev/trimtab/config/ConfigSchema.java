@@ -97,7 +97,8 @@ final class ConfigSchema {
                     "relapse",
                     new Choice(List.of("double", "keep")),
                     "double",
-                    "whether a relapse doubles the hold-down"),
+                    "whether a relapse doubles the hold-down. A relapse is a failure during a return or"
+                            + " within `holdDownMax` after it; their count halves every 15 minutes"),
             optional("holdDownMax", TextFormats.duration("0s", "30d"), "2h", "upper limit of the doubled hold-down"),
             optional("firstStep", TextFormats.PART, "1%", "share of the first step"),
             optional("stepMax", TextFormats.PART, "10%", "largest increase of each further step, in percentage points"),

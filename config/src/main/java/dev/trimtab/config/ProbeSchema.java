@@ -101,7 +101,9 @@ final class ProbeSchema {
                     "servers",
                     new ListOf(TextFormats.DNS_SERVER, 1, 16),
                     "the machine's resolvers; the zone's name servers",
-                    "the resolvers to query for `dns-recursive`, or the authoritative servers for `dns-authoritative`"));
+                    "the resolvers to query for `dns-recursive`, or the authoritative servers for `dns-authoritative`."
+                            + " The probe fails if more than half fail, and is degraded if fewer do."
+                            + " Resolvers that refuse the agent do not count"));
 
     private ProbeSchema() {}
 
