@@ -4,6 +4,9 @@
 # With --policy=sync, external-dns deletes its records as soon as no Ingress or Service names them. That happens when you remove the
 # host or the `hostname` annotation, or set the `controller` annotation to another value than dns-controller.
 # --policy=upsert-only is not enough: it prevents deletions, but not changes.
+#
+# Then delete the TXT marks of the name, such as cname-www. `trimtab adopt` refuses a name that has them. But it sees no registry
+# outside DNS, and at Cloudflare no marks that --txt-encrypt-enabled has encrypted. So check the exclusion yourself.
 extraArgs:
   # This also excludes all names below it.
   - --exclude-domains=www.example.com

@@ -241,7 +241,8 @@ final class ConfigSchema {
                                     "gate",
                                     TextFormats.HTTP_URL,
                                     "",
-                                    "webhook that opens direct access before traffic moves, and closes it after the return"),
+                                    "webhook that opens direct access before traffic moves, and closes it after the return."
+                                            + " Frozen and observed names do not open it. A new leader closes it unless a plan needs it"),
                             optional(
                                     "credential",
                                     TextFormats.CREDENTIAL,
@@ -320,7 +321,8 @@ final class ConfigSchema {
                             "type",
                             new Choice(List.of("CNAME", "ADDRESS")),
                             "by the targets' addresses",
-                            "what is published: a CNAME, or A and AAAA"),
+                            "what is published: a CNAME, or A and AAAA. Do not change it once the name is published:"
+                                    + " at most providers, this blocks every write, also failovers"),
                     required(
                             "probes", new ListOf(TextFormats.LABEL, 1, LIST_MAX), "the checks that run on its targets"),
                     optional(

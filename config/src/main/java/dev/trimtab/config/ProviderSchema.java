@@ -160,7 +160,7 @@ final class ProviderSchema {
                                 new ListOf(TextFormats.DNS_SERVER, 1, 8),
                                 "the machine's",
                                 "resolvers that look up the addresses of CDNs' host names, which replace a CNAME at"
-                                        + " the apex of the zone")));
+                                        + " the apex of the zone. If a lookup fails, the last addresses stay")));
         kinds.put(
                 "powerdns",
                 ANY.with(
