@@ -73,7 +73,7 @@ final class ResolverWatch implements AutoCloseable {
 
     /** Watches the names of this assignment from now on. Known answers of unchanged names are kept. */
     synchronized void assign(Assignment assignment) {
-        List<CheckId> checks = assignment.checks().stream().map(Check::id).toList();
+        List<CheckId> checks = assignment.ids();
         AnswerLayout order = new AnswerLayout(checks);
         List<List<Optional<Answer>>> targets = targets(assignment, order);
         Assigned before = assigned;

@@ -1,6 +1,7 @@
 package dev.trimtab.link.message;
 
 import dev.trimtab.core.name.VantageId;
+import dev.trimtab.core.observe.CheckId;
 import java.util.List;
 
 /**
@@ -12,15 +13,35 @@ import java.util.List;
  * @param vantages how many vantages share the checks
  * @param controlGroup probes that show whether the vantage itself works ({@link ControlChecks}); they are not reported
  *     one by one
+ * @param ids those of {@code checks}, in their order. Every report refers to them, so the list is made once
  */
 public record Assignment(
-        String digest, VantageId vantage, int turn, int vantages, List<Check> checks, List<Check> controlGroup) {
+        String digest,
+        VantageId vantage,
+        int turn,
+        int vantages,
+        List<Check> checks,
+        List<Check> controlGroup,
+        List<CheckId> ids) {
     public Assignment {
+        ids = List.copyOf(ids);
         checks = List.copyOf(checks);
         controlGroup = List.copyOf(controlGroup);
         if (turn < 0 || turn >= vantages) {
             throw new IllegalArgumentException("turn " + turn + " of " + vantages);
         }
+    }
+
+    public Assignment(
+            String digest, VantageId vantage, int turn, int vantages, List<Check> checks, List<Check> controlGroup) {
+        this(
+                digest,
+                vantage,
+                turn,
+                vantages,
+                checks,
+                controlGroup,
+                checks.stream().map(Check::id).toList());
     }
 
     /** An assignment without a control group. */

@@ -1,6 +1,7 @@
 package dev.trimtab.link.message;
 
 import dev.trimtab.core.name.HostName;
+import dev.trimtab.core.name.Sha256;
 import dev.trimtab.core.name.TargetId;
 import dev.trimtab.core.name.VantageId;
 import dev.trimtab.core.observe.CheckId;
@@ -11,11 +12,8 @@ import dev.trimtab.core.spec.ProbeKind;
 import dev.trimtab.core.spec.RequestSpec;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 
@@ -47,7 +45,14 @@ public final class AssignmentCodec {
     public static Assignment digested(
             VantageId vantage, int turn, int vantages, List<Check> checks, List<Check> controlGroup) {
         Assignment withoutDigest = new Assignment("", vantage, turn, vantages, checks, controlGroup);
-        return new Assignment(digest(content(withoutDigest).bytes()), vantage, turn, vantages, checks, controlGroup);
+        return new Assignment(
+                digest(content(withoutDigest).bytes()),
+                vantage,
+                turn,
+                vantages,
+                checks,
+                controlGroup,
+                withoutDigest.ids());
     }
 
     /** Creates an assignment without a control group. */
@@ -140,11 +145,7 @@ public final class AssignmentCodec {
     }
 
     private static String digest(byte[] content) {
-        try {
-            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(content), 0, 16);
-        } catch (NoSuchAlgorithmException everyJdkHasIt) {
-            throw new IllegalStateException(everyJdkHasIt);
-        }
+        return Sha256.hex(content).substring(0, 32);
     }
 
     private static void check(ByteWriter sink, Check check, int version) {

@@ -81,8 +81,7 @@ public final class ReportCodec {
             throw new IllegalArgumentException(
                     "report on assignment " + report.assignment() + ", not " + assignment.digest());
         }
-        int[] positions =
-                positions(report, assignment.checks().stream().map(Check::id).toList());
+        int[] positions = positions(report, assignment.ids());
         byte[] bytes = new byte[0];
         for (Detail detail : positions.length > DETAILED_LINES_MAX ? List.of(Detail.TOTAL) : List.of(Detail.values())) {
             bytes = content(report, positions, detail).deflatedQuickly(version(report));
@@ -174,9 +173,7 @@ public final class ReportCodec {
             return report(
                     packed.inflated(INFLATED_BYTES_MAX),
                     version,
-                    digest -> assignments
-                            .apply(digest)
-                            .map(known -> known.checks().stream().map(Check::id).toList()));
+                    digest -> assignments.apply(digest).map(Assignment::ids));
         });
     }
 

@@ -10,7 +10,6 @@ import dev.trimtab.core.spec.VantageSpec;
 import dev.trimtab.core.status.NameView;
 import dev.trimtab.core.status.RoundView;
 import dev.trimtab.link.message.Assignment;
-import dev.trimtab.link.message.Check;
 import dev.trimtab.link.message.ReportCodec;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -136,8 +135,7 @@ public final class RecordingLines {
 
     /** Finds or adds a list of checks. Vantages with the same checks share a list. */
     private Listing listing(Assignment assignment, List<String> lines) {
-        List<CheckId> checks = assignment.checks().stream()
-                .map(Check::id)
+        List<CheckId> checks = assignment.ids().stream()
                 .filter(check -> wanted(check.target().name()))
                 .toList();
         Optional<Listing> known = listings.values().stream()

@@ -93,6 +93,32 @@ public final class ReportLines extends AbstractList<Observation> implements Rand
             this.totalMicros = new int[rows];
             this.detail = new String[rows];
         }
+
+        /**
+         * Sets every field of a line.
+         *
+         * @param millis the age of its newest probe
+         */
+        public void put(int row, CheckTally tally, long millis) {
+            last[row] = tally.last();
+            lastFailure[row] = tally.lastFailure().isEmpty() ? 0 : FAILURES.indexOf(tally.lastFailure());
+            failedProbes[row] = tally.failedProbes();
+            cleanIntervals[row] = tally.cleanIntervals();
+            degradedProbes[row] = tally.degradedProbes();
+            memory[row] = tally.memory();
+            memoryProbes[row] = tally.memoryProbes();
+            passedTotal[row] = tally.passedTotal();
+            degradedTotal[row] = tally.degradedTotal();
+            failedTotal[row] = tally.failedTotal();
+            blindTotal[row] = tally.blindTotal();
+            ageMillis[row] = millis;
+            dnsMicros[row] = tally.phases().dnsMicros();
+            connectMicros[row] = tally.phases().connectMicros();
+            tlsMicros[row] = tally.phases().tlsMicros();
+            firstByteMicros[row] = tally.phases().firstByteMicros();
+            totalMicros[row] = tally.phases().totalMicros();
+            detail[row] = tally.detail();
+        }
     }
 
     public ReportLines(List<CheckId> checks, Columns columns) {
@@ -168,30 +194,9 @@ public final class ReportLines extends AbstractList<Observation> implements Rand
         Columns columns = new Columns(checks.length);
         for (int row = 0; row < checks.length; row++) {
             Observation line = observations.get(row);
-            put(columns, row, line.tally(), line.age());
+            columns.put(row, line.tally(), line.age().toMillis());
         }
         return new ReportLines(List.of(checks), columns);
-    }
-
-    private static void put(Columns columns, int row, CheckTally tally, Duration age) {
-        columns.last[row] = tally.last();
-        columns.lastFailure[row] = tally.lastFailure().isEmpty() ? 0 : FAILURES.indexOf(tally.lastFailure());
-        columns.failedProbes[row] = tally.failedProbes();
-        columns.cleanIntervals[row] = tally.cleanIntervals();
-        columns.degradedProbes[row] = tally.degradedProbes();
-        columns.memory[row] = tally.memory();
-        columns.memoryProbes[row] = tally.memoryProbes();
-        columns.passedTotal[row] = tally.passedTotal();
-        columns.degradedTotal[row] = tally.degradedTotal();
-        columns.failedTotal[row] = tally.failedTotal();
-        columns.blindTotal[row] = tally.blindTotal();
-        columns.ageMillis[row] = age.toMillis();
-        columns.dnsMicros[row] = tally.phases().dnsMicros();
-        columns.connectMicros[row] = tally.phases().connectMicros();
-        columns.tlsMicros[row] = tally.phases().tlsMicros();
-        columns.firstByteMicros[row] = tally.phases().firstByteMicros();
-        columns.totalMicros[row] = tally.phases().totalMicros();
-        columns.detail[row] = tally.detail();
     }
 
     /**
@@ -298,7 +303,7 @@ public final class ReportLines extends AbstractList<Observation> implements Rand
     public Columns columns() {
         Columns columns = new Columns(size());
         for (int row = 0; row < size(); row++) {
-            put(columns, row, tally(row), Duration.ofMillis(ageMillis(row)));
+            columns.put(row, tally(row), ageMillis(row));
         }
         return columns;
     }

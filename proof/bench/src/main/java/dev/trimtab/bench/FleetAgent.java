@@ -71,19 +71,9 @@ final class FleetAgent {
         return new Report(vantage, 1, sequence, "bench", new ReportLines(checks, columns));
     }
 
-    @SuppressWarnings("EnumOrdinal") // the number in the column
     private void put(ReportLines.Columns columns, int line, CheckTally tally, long waitedMillis) {
-        columns.last[line] = tally.last();
-        columns.lastFailure[line] = tally.failedTotal() == 0 ? 0 : FailureClass.STATUS.ordinal() + 1;
-        columns.failedProbes[line] = tally.failedProbes();
-        columns.cleanIntervals[line] = tally.cleanIntervals();
-        columns.memory[line] = tally.memory();
-        columns.memoryProbes[line] = tally.memoryProbes();
-        columns.passedTotal[line] = tally.passedTotal();
-        columns.failedTotal[line] = tally.failedTotal();
-        columns.ageMillis[line] = waitedMillis + scattered(line, 0, AGE_SPREAD_MILLIS);
+        columns.put(line, tally, waitedMillis + scattered(line, 0, AGE_SPREAD_MILLIS));
         columns.totalMicros[line] = LATENCY_MIN_MICROS + scattered(line, tally.passedTotal(), LATENCY_SPREAD_MICROS);
-        columns.detail[line] = "";
     }
 
     /** A number below the limit that looks random, and is the same for the same probe. */

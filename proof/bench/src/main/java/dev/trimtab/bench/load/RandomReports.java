@@ -12,7 +12,6 @@ import dev.trimtab.core.observe.ReportLines;
 import dev.trimtab.core.observe.ResolverView;
 import dev.trimtab.core.spec.FailureClass;
 import dev.trimtab.link.message.Assignment;
-import dev.trimtab.link.message.Check;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -63,7 +62,7 @@ final class RandomReports {
             first = first.next(result(next.checks().getFirst().id(), ProbeResult.Turn.INTERVAL, new Outcome.Pass()));
         }
         digest = next.digest();
-        checks = List.copyOf(next.checks().stream().map(Check::id).toList());
+        checks = next.ids();
         tallies = new CheckTally[checks.size()];
         columns = new ReportLines.Columns(checks.size());
         seconds = new int[checks.size()];
@@ -124,24 +123,8 @@ final class RandomReports {
         return new ProbeResult(check, turn, outcome, phases, "");
     }
 
-    @SuppressWarnings("EnumOrdinal") // as in the column
     private void put(int line, CheckTally tally) {
         tallies[line] = tally;
-        columns.last[line] = tally.last();
-        columns.lastFailure[line] =
-                tally.lastFailure().map(failure -> failure.ordinal() + 1).orElse(0);
-        columns.failedProbes[line] = tally.failedProbes();
-        columns.cleanIntervals[line] = tally.cleanIntervals();
-        columns.memory[line] = tally.memory();
-        columns.memoryProbes[line] = tally.memoryProbes();
-        columns.passedTotal[line] = tally.passedTotal();
-        columns.failedTotal[line] = tally.failedTotal();
-        columns.ageMillis[line] = 0;
-        columns.dnsMicros[line] = tally.phases().dnsMicros();
-        columns.connectMicros[line] = tally.phases().connectMicros();
-        columns.tlsMicros[line] = tally.phases().tlsMicros();
-        columns.firstByteMicros[line] = tally.phases().firstByteMicros();
-        columns.totalMicros[line] = tally.phases().totalMicros();
-        columns.detail[line] = "";
+        columns.put(line, tally, 0);
     }
 }
