@@ -10,7 +10,6 @@ import dev.trimtab.cli.pki.PkiFolder.RefusedException;
 import dev.trimtab.link.message.KeyPem;
 import dev.trimtab.link.pki.Certificates;
 import dev.trimtab.link.pki.IdentityName;
-import dev.trimtab.link.pki.PkiHosts;
 import java.io.IOException;
 import java.security.KeyPair;
 import java.security.SecureRandom;
@@ -22,7 +21,6 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.bouncycastle.asn1.x509.GeneralName;
@@ -166,10 +164,7 @@ record ChartSecrets(Store store, String prefix, Instant now, Consumer<String> lo
         X509Certificate certificate;
         if (entries.containsKey(KEY)) {
             certificate = certificate(name, entries);
-            if (now.isAfter(certificate.getNotAfter().toInstant().minus(life.dividedBy(2)))
-                    || now.isBefore(certificate.getNotBefore().toInstant())
-                    || !Set.copyOf(PkiHosts.of(certificate)).equals(Set.copyOf(hosts))
-                    || !Certificates.issuedBy(certificate, authority.certificate())) {
+            if (!Certificates.current(certificate, authority, hosts, life.dividedBy(2), now)) {
                 certificate = Certificates.renewed(authority, identity, hosts, certificate, now, life);
             }
         } else {

@@ -18,9 +18,11 @@ import java.security.spec.ECGenParameterSpec;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Date;
 import java.util.List;
+import java.util.Set;
 import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
 import org.bouncycastle.asn1.x500.X500Name;
 import org.bouncycastle.asn1.x500.X500NameBuilder;
@@ -201,6 +203,24 @@ public final class Certificates {
         } catch (GeneralSecurityException notCertificate) {
             throw new IOException("no certificate in PEM", notCertificate);
         }
+    }
+
+    /** Whether a certificate ends within this time, or the clock was wrong when it was created. */
+    public static boolean due(X509Certificate certificate, Duration beforeEnd, Instant now) {
+        return now.isBefore(certificate.getNotBefore().toInstant())
+                || now.isAfter(certificate.getNotAfter().toInstant().minus(beforeEnd));
+    }
+
+    /** Whether a certificate needs no renewal: it is not {@link #due}, has exactly these hosts, and is from this CA. */
+    public static boolean current(
+            X509Certificate certificate,
+            Made authority,
+            Collection<GeneralName> hosts,
+            Duration beforeEnd,
+            Instant now) {
+        return !due(certificate, beforeEnd, now)
+                && Set.copyOf(PkiHosts.of(certificate)).equals(Set.copyOf(hosts))
+                && issuedBy(certificate, authority.certificate());
     }
 
     public static boolean issuedBy(X509Certificate certificate, X509Certificate authority) {

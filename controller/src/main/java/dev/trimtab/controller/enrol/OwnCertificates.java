@@ -76,19 +76,16 @@ public final class OwnCertificates {
             key(gateway.key());
         }
         Set<GeneralName> names = new LinkedHashSet<>(present.map(PkiHosts::of).orElse(List.of()));
-        boolean complete = true;
+
         for (String host : hosts) {
-            GeneralName name = PkiHosts.parse(host)
-                    .orElseThrow(() -> new IOException(host + " is neither a host name nor an IP address"));
-            complete &= !names.add(name);
+            names.add(PkiHosts.parse(host)
+                    .orElseThrow(() -> new IOException(host + " is neither a host name nor an IP address")));
         }
         if (present.isEmpty()) {
             Certificates.Made made = Certificates.leaf(authority, GATEWAY, List.copyOf(names), now, VantageIssuer.LIFE);
             SmallFile.writeSecret(gateway.key(), Certificates.pem(made.key()));
             write(made.certificate());
-        } else if (!complete
-                || due(present.get(), now)
-                || !Certificates.issuedBy(present.get(), authority.certificate())) {
+        } else if (!Certificates.current(present.get(), authority, names, RENEWED_BEFORE_END, now)) {
             write(Certificates.renewed(authority, GATEWAY, List.copyOf(names), present.get(), now, VantageIssuer.LIFE));
         }
     }
@@ -97,10 +94,9 @@ public final class OwnCertificates {
         SmallFile.write(gateway.certificate(), Certificates.pem(List.of(certificate)));
     }
 
-    /** Whether the certificate ends soon, or the clock was wrong when it was created. */
+    /** Whether a certificate of the gateway or of a vantage must be renewed. */
     static boolean due(X509Certificate certificate, Instant now) {
-        return now.isBefore(certificate.getNotBefore().toInstant())
-                || now.isAfter(certificate.getNotAfter().toInstant().minus(RENEWED_BEFORE_END));
+        return Certificates.due(certificate, RENEWED_BEFORE_END, now);
     }
 
     private Certificates.Made authority(Instant now) throws IOException {
