@@ -62,10 +62,10 @@ final class StatusText {
         output.table(vantages(overview.path("vantages")));
     }
 
-    /** Whether Trimtab writes nothing more for a name, so that its plan says nothing about the users. */
+    /** Whether a name is released, so that its plan says nothing about the users. */
     static boolean released(JsonNode name) {
         return StreamSupport.stream(name.path("interventions").spliterator(), false)
-                .anyMatch(one -> one.path("scope").asText().equals("writes"));
+                .anyMatch(ResumeCommand::isRelease);
     }
 
     /** Prints every target of each name, with its shares. */
