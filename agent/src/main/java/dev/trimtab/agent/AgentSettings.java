@@ -1,6 +1,7 @@
 package dev.trimtab.agent;
 
 import dev.trimtab.agent.probe.AllowedRanges;
+import dev.trimtab.core.name.HostAndPort;
 import dev.trimtab.core.name.VantageId;
 import dev.trimtab.link.TlsFiles;
 import dev.trimtab.result.FailureText;
@@ -148,10 +149,11 @@ record AgentSettings(
     private static List<InetSocketAddress> resolvers(String text) {
         return members(text).stream()
                 .map(member -> {
-                    if (!member.getHostString().matches("[0-9.]+|\\[?[0-9a-fA-F:.]*:[0-9a-fA-F:.]*]?")) {
+                    String address = HostAndPort.bare(member.getHostString());
+                    if (!address.matches("[0-9.]+|[0-9a-fA-F:.]*:[0-9a-fA-F:.]*")) {
                         throw new IllegalArgumentException("not address:port: " + member.getHostString());
                     }
-                    return new InetSocketAddress(member.getHostString().replaceAll("[\\[\\]]", ""), member.getPort());
+                    return new InetSocketAddress(address, member.getPort());
                 })
                 .toList();
     }

@@ -34,7 +34,7 @@ public record CdnHost(String host, Optional<Integer> port) {
             throw new IllegalArgumentException("not a host name or an address: " + text);
         }
         CdnHost read = new CdnHost(
-                parts.group(1).replaceAll("[\\[\\]]", ""),
+                HostAndPort.bare(parts.group(1)),
                 Optional.ofNullable(parts.group(2)).map(CdnHost::port));
         if (read.isAddress() && NetUtil.createByteArrayFromIpAddressString(read.host) == null) {
             throw new IllegalArgumentException("not an IP address: " + read.host);

@@ -3,6 +3,7 @@ package dev.trimtab.cli;
 import static dev.trimtab.cli.Output.text;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.trimtab.core.name.HostAndPort;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -36,11 +37,10 @@ record DnsQuestion(InetSocketAddress server) {
 
     /** @param text such as {@code 10.96.0.7:53} or {@code [fd00::7]:53} */
     static DnsQuestion to(String text) {
-        int colon = text.lastIndexOf(':');
         try {
-            String host = text.substring(0, colon).replaceAll("^\\[|]$", "");
-            return new DnsQuestion(new InetSocketAddress(host, Integer.parseInt(text.substring(colon + 1))));
-        } catch (IllegalArgumentException | StringIndexOutOfBoundsException malformed) {
+            InetSocketAddress given = HostAndPort.parse(text);
+            return new DnsQuestion(new InetSocketAddress(given.getHostString(), given.getPort()));
+        } catch (IllegalArgumentException malformed) {
             throw new CliFailure(ExitCode.USAGE, "--dns: not HOST:PORT: " + text);
         }
     }

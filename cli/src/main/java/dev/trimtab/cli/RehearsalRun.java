@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.cli.preflight.Preflight;
 import dev.trimtab.core.name.SteeredName;
 import dev.trimtab.core.port.DnsProvider;
-import dev.trimtab.core.records.Capabilities;
 import dev.trimtab.core.spec.NameSpec;
 import dev.trimtab.core.spec.ProviderSpec;
 import dev.trimtab.core.spec.Spec;
@@ -21,7 +20,6 @@ import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
 
 /** Runs a rehearsal at one provider, and prints each step when it has ended. Ctrl-C removes the records first. */
@@ -67,17 +65,8 @@ final class RehearsalRun {
         });
         Runtime.getRuntime().addShutdownHook(interrupted);
         try {
-            RehearsalReport report = cleanUp
-                    ? rehearsal.removed()
-                    : rehearsal.run(
-                            name,
-                            Capabilities.commonRegions(
-                                    name,
-                                    name.providers().stream()
-                                            .map(id -> Objects.requireNonNull(
-                                                    spec.providers().get(id)))
-                                            .flatMap(each -> ProviderTypes.capabilities(each).stream())
-                                            .toList()));
+            RehearsalReport report =
+                    cleanUp ? rehearsal.removed() : rehearsal.run(name, ProviderTypes.commonRegions(name, spec));
             summary(report, cleanUp);
             return report;
         } finally {

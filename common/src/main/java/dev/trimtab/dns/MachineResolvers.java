@@ -1,5 +1,6 @@
 package dev.trimtab.dns;
 
+import dev.trimtab.core.name.HostAndPort;
 import java.io.File;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -85,7 +86,7 @@ public final class MachineResolvers implements Supplier<List<InetSocketAddress>>
             String urls = String.valueOf(client.getEnvironment().get(Context.PROVIDER_URL));
             return Arrays.stream(urls.split(" ", -1))
                     .flatMap(url -> Optional.ofNullable(URI.create(url).getHost()).stream())
-                    .flatMap(host -> address(host.replaceAll("[\\[\\]]", "")).stream())
+                    .flatMap(host -> address(HostAndPort.bare(host)).stream())
                     .toList();
         } catch (NamingException unknown) {
             throw new IOException(unknown);

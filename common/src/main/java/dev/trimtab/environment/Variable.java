@@ -1,8 +1,11 @@
 package dev.trimtab.environment;
 
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 
@@ -405,6 +408,16 @@ public enum Variable {
 
     public String meaning() {
         return meaning;
+    }
+
+    /** The file that a variable names; empty if it is not set. One that cannot be read is added to the problems. */
+    public static Optional<Path> file(Map<String, String> environment, String key, List<String> problems) {
+        Optional<Path> file = Optional.of(environment.getOrDefault(key, "").strip())
+                .filter(name -> !name.isEmpty())
+                .map(name -> Path.of(name).toAbsolutePath());
+        file.filter(path -> !Files.isReadable(path))
+                .ifPresent(path -> problems.add(key + ": " + path + " cannot be read"));
+        return file;
     }
 
     /** A warning for each variable with this prefix that no process reads. */

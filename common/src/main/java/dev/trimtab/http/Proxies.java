@@ -1,5 +1,6 @@
 package dev.trimtab.http;
 
+import dev.trimtab.core.name.HostAndPort;
 import io.netty.util.NetUtil;
 import io.vertx.core.net.ProxyOptions;
 import io.vertx.core.net.ProxyType;
@@ -110,7 +111,7 @@ public record Proxies(Optional<Proxy> secure, Optional<Proxy> plain, List<String
             }
             return Optional.of(new Proxy(
                     socks ? ProxyType.SOCKS5 : ProxyType.HTTP,
-                    bare(parts.group("host")),
+                    HostAndPort.bare(parts.group("host")),
                     port,
                     decoded(parts.group("user")),
                     decoded(parts.group("password"))));
@@ -137,13 +138,9 @@ public record Proxies(Optional<Proxy> secure, Optional<Proxy> plain, List<String
     }
 
     private Optional<ProxyOptions> to(Optional<Proxy> proxy, String typedHost, int port) {
-        String host = bare(typedHost.toLowerCase(Locale.ROOT)).replaceFirst("\\.$", "");
+        String host = HostAndPort.bare(typedHost.toLowerCase(Locale.ROOT)).replaceFirst("\\.$", "");
         return proxy.filter(any -> !isLocal(host) && direct.stream().noneMatch(entry -> covers(entry, host, port)))
                 .map(Proxy::options);
-    }
-
-    private static String bare(String host) {
-        return host.replaceAll("^\\[|]$", "");
     }
 
     private static boolean isLocal(String host) {

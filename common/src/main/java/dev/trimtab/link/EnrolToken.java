@@ -1,12 +1,11 @@
 package dev.trimtab.link;
 
+import dev.trimtab.core.name.Sha256;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.security.PublicKey;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateException;
@@ -92,13 +91,9 @@ public record EnrolToken(List<URI> servers, String pin, Optional<String> ca, Str
 
     /** SHA-256 as 43 characters of URL-safe Base64, which needs no quoting in a shell. */
     public static String hash(byte[] bytes) {
-        try {
-            return Base64.getUrlEncoder()
-                    .withoutPadding()
-                    .encodeToString(MessageDigest.getInstance("SHA-256").digest(bytes));
-        } catch (NoSuchAlgorithmException impossible) {
-            throw new IllegalStateException("every Java platform has SHA-256", impossible);
-        }
+        return Base64.getUrlEncoder()
+                .withoutPadding()
+                .encodeToString(Sha256.begin().digest(bytes));
     }
 
     /** The token as one line of text, with its secret. */

@@ -2,6 +2,7 @@ package dev.trimtab.config;
 
 import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.ProbeId;
+import dev.trimtab.core.name.Sha256;
 import dev.trimtab.core.name.SteeredName;
 import dev.trimtab.core.spec.CdnSpec;
 import dev.trimtab.core.spec.NameSpec;
@@ -11,10 +12,7 @@ import dev.trimtab.core.spec.Spec;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Collection;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -60,11 +58,7 @@ public final class SpecReader {
 
     /** SHA-256 in hexadecimal, which identifies a configuration. */
     public static String digest(byte[] content) {
-        try {
-            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(content));
-        } catch (NoSuchAlgorithmException impossible) {
-            throw new IllegalStateException("every JDK supports SHA-256", impossible);
-        }
+        return Sha256.hex(content);
     }
 
     private ConfigResult reading(String yaml, String digest) {

@@ -3,6 +3,7 @@ package dev.trimtab.controller;
 import dev.trimtab.controller.http.RecordAdoption;
 import dev.trimtab.core.event.Event;
 import dev.trimtab.core.name.ProviderId;
+import dev.trimtab.core.name.Sha256;
 import dev.trimtab.core.name.SteeredName;
 import dev.trimtab.core.plan.Plan;
 import dev.trimtab.core.port.DnsProvider;
@@ -21,13 +22,9 @@ import dev.trimtab.core.status.RoundView;
 import dev.trimtab.operations.port.ReplacedRecordStore;
 import dev.trimtab.operations.port.ReplacedRecords;
 import dev.trimtab.operations.status.UnrehearsedProviders;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -296,13 +293,7 @@ record ConfirmedAdoption(
         StringBuilder text = new StringBuilder();
         foreign.forEach(one ->
                 text.append(one.provider()).append('\n').append(one.held()).append('\n'));
-        try {
-            byte[] hash =
-                    MessageDigest.getInstance("SHA-256").digest(text.toString().getBytes(StandardCharsets.UTF_8));
-            return HexFormat.of().formatHex(hash).substring(0, DIGEST_CHARACTERS);
-        } catch (NoSuchAlgorithmException impossible) {
-            throw new IllegalStateException("every JDK has SHA-256", impossible);
-        }
+        return Sha256.hex(text.toString()).substring(0, DIGEST_CHARACTERS);
     }
 
     /** Writes the records and reads them back. Returns the problem, if any. */

@@ -9,22 +9,21 @@ import dev.trimtab.controller.http.ApiSettings;
 import dev.trimtab.controller.leadership.LeadershipChoice;
 import dev.trimtab.controller.notify.Receivers;
 import dev.trimtab.controller.signin.SignInSettings;
+import dev.trimtab.core.name.HostAndPort;
 import dev.trimtab.core.name.HostName;
+import dev.trimtab.core.name.Sha256;
+import dev.trimtab.environment.Variable;
 import dev.trimtab.link.TlsFiles;
 import dev.trimtab.store.StoreAddress;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -128,7 +127,7 @@ record Environment(
                 variables, "TRIMTAB_CONFIG", "the configuration file, such as /etc/trimtab/trimtab.yaml", problems);
         Path state = path(variables, "TRIMTAB_STATE", "a folder for persistent state", problems);
         Path token = path(variables, "TRIMTAB_API_TOKEN_FILE", "a file with the API's bearer token", problems);
-        Optional<Path> tokens = file(variables, "TRIMTAB_API_TOKENS_FILE", problems);
+        Optional<Path> tokens = Variable.file(variables, "TRIMTAB_API_TOKENS_FILE", problems);
         Optional<ConfigFrom> from = ConfigFrom.of(variables.getOrDefault("TRIMTAB_CONFIG_FROM", "file"));
         if (from.isEmpty()) {
             problems.add("TRIMTAB_CONFIG_FROM must be file or api");
@@ -147,9 +146,9 @@ record Environment(
             problems.add("TRIMTAB_CLUSTER_PUBLIC must be an address and a port that others can connect to");
         }
         List<InetSocketAddress> others = unresolved(variables, "TRIMTAB_CLUSTER_MEMBERS", problems);
-        Optional<Path> clusterKey = file(variables, "TRIMTAB_CLUSTER_KEY_FILE", problems);
-        Optional<Path> linkKey = file(variables, "TRIMTAB_LINK_KEY_FILE", problems);
-        Optional<Path> vantageKeys = file(variables, "TRIMTAB_VANTAGE_KEYS", problems);
+        Optional<Path> clusterKey = Variable.file(variables, "TRIMTAB_CLUSTER_KEY_FILE", problems);
+        Optional<Path> linkKey = Variable.file(variables, "TRIMTAB_LINK_KEY_FILE", problems);
+        Optional<Path> vantageKeys = Variable.file(variables, "TRIMTAB_VANTAGE_KEYS", problems);
         Optional<ServicePods> pods = ServicePods.read(variables, problems);
         Optional<String> otherControllers = pods.isPresent()
                 ? Optional.of("TRIMTAB_CLUSTER_SERVICE finds other controllers")
@@ -259,8 +258,8 @@ record Environment(
             Map<String, String> variables, String prefix, String meaning, List<String> problems) {
         String certificate = prefix + "_CERT_FILE";
         String key = prefix + "_KEY_FILE";
-        Optional<Path> certificateFile = file(variables, certificate, problems);
-        Optional<Path> keyFile = file(variables, key, problems);
+        Optional<Path> certificateFile = Variable.file(variables, certificate, problems);
+        Optional<Path> keyFile = Variable.file(variables, key, problems);
         if (certificateFile.isPresent() != keyFile.isPresent()) {
             problems.add((certificateFile.isPresent()
                             ? certificate + " is set and " + key
@@ -279,18 +278,6 @@ record Environment(
         return Path.of(value).toAbsolutePath();
     }
 
-    private static Optional<Path> file(Map<String, String> variables, String key, List<String> problems) {
-        String value = variables.getOrDefault(key, "").strip();
-        if (value.isEmpty()) {
-            return Optional.empty();
-        }
-        Path file = Path.of(value).toAbsolutePath();
-        if (!Files.isReadable(file)) {
-            problems.add(key + ": " + file + " cannot be read");
-        }
-        return Optional.of(file);
-    }
-
     /**
      * Addresses stay unresolved here and are resolved at each attempt to join, because a name may appear later and its
      * address may change.
@@ -299,12 +286,9 @@ record Environment(
             Map<String, String> variables, String key, List<String> problems) {
         List<InetSocketAddress> found = new ArrayList<>();
         for (String text : variables.getOrDefault(key, "").split(",", -1)) {
-            int colon = text.lastIndexOf(':');
             try {
                 if (!text.isBlank()) {
-                    found.add(InetSocketAddress.createUnresolved(
-                            text.substring(0, colon).strip().replaceAll("^\\[|]$", ""),
-                            Integer.parseInt(text.substring(colon + 1).strip())));
+                    found.add(HostAndPort.parse(text));
                 }
             } catch (RuntimeException malformed) {
                 problems.add(key + " should be host:port,host:port and has: " + text);
@@ -323,11 +307,9 @@ record Environment(
             Map<String, String> variables, String key, String defaultValue, List<String> problems) {
         List<InetSocketAddress> found = new ArrayList<>();
         Consumer<String> read = text -> {
-            int colon = text.lastIndexOf(':');
             try {
-                String host = text.substring(0, colon).replaceAll("^\\[|]$", "");
-                int port = Integer.parseInt(text.substring(colon + 1));
-                found.add(new InetSocketAddress(InetAddress.getByName(host), port));
+                InetSocketAddress given = HostAndPort.parse(text);
+                found.add(new InetSocketAddress(InetAddress.getByName(given.getHostString()), given.getPort()));
             } catch (UnknownHostException | RuntimeException malformed) {
                 problems.add(key + " should be host:port such as 127.0.0.1:8080 and is: " + text);
             }
@@ -340,11 +322,6 @@ record Environment(
     }
 
     private static String hash(String installation) {
-        try {
-            byte[] hash = MessageDigest.getInstance("SHA-256").digest(installation.getBytes(StandardCharsets.UTF_8));
-            return HexFormat.of().formatHex(hash, 0, 8);
-        } catch (NoSuchAlgorithmException impossible) {
-            throw new IllegalStateException("every Java platform has SHA-256", impossible);
-        }
+        return Sha256.hex(installation).substring(0, 16);
     }
 }

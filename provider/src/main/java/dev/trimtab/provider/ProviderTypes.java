@@ -1,8 +1,11 @@
 package dev.trimtab.provider;
 
+import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.port.DnsProvider;
 import dev.trimtab.core.records.Capabilities;
+import dev.trimtab.core.spec.NameSpec;
 import dev.trimtab.core.spec.ProviderSpec;
+import dev.trimtab.core.spec.Spec;
 import dev.trimtab.provider.adapter.AdapterDefinition;
 import dev.trimtab.provider.adapter.AdapterEnvironment;
 import dev.trimtab.provider.adapter.ServiceLimits;
@@ -17,7 +20,9 @@ import dev.trimtab.provider.ns1.Ns1Provider;
 import dev.trimtab.provider.powerdns.PowerDnsProvider;
 import dev.trimtab.provider.rfc2136.Rfc2136Provider;
 import dev.trimtab.provider.route53.Route53Provider;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -111,6 +116,16 @@ public final class ProviderTypes {
     public static Optional<Capabilities> capabilities(ProviderSpec provider) {
         return Optional.ofNullable(TYPES.get(provider.type()))
                 .map(type -> type.capabilities().apply(provider));
+    }
+
+    /** The regions in which all providers of a name can give different answers. */
+    public static List<RegionId> commonRegions(NameSpec name, Spec spec) {
+        return Capabilities.commonRegions(
+                name,
+                name.providers().stream()
+                        .map(id -> Objects.requireNonNull(spec.providers().get(id)))
+                        .flatMap(provider -> capabilities(provider).stream())
+                        .toList());
     }
 
     /** The limits of this provider's service, as far as known, with the configured rates. */

@@ -2,6 +2,7 @@ package dev.trimtab.store;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.trimtab.core.name.Sha256;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -13,7 +14,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
@@ -42,7 +42,7 @@ final class BackupFile {
     /** Writes a temporary file, syncs it to disk and renames it, so that no incomplete backup gets the final name. */
     static void write(Path file, ObjectNode head, Content content) throws IOException {
         Path temporary = file.resolveSibling(file.getFileName() + ".new");
-        MessageDigest digest = sha256();
+        MessageDigest digest = Sha256.begin();
         long[] count = {0};
         try {
             try (OutputStream out = new GZIPOutputStream(Files.newOutputStream(temporary))) {
@@ -84,7 +84,7 @@ final class BackupFile {
     }
 
     private static JsonNode readLines(Path file, Lines lines) throws IOException {
-        MessageDigest digest = sha256();
+        MessageDigest digest = Sha256.begin();
         try (BufferedReader in = new BufferedReader(
                 new InputStreamReader(new GZIPInputStream(Files.newInputStream(file)), StandardCharsets.UTF_8))) {
             String line = in.readLine();
@@ -131,13 +131,5 @@ final class BackupFile {
 
     private static void update(MessageDigest digest, String line) {
         digest.update((line + "\n").getBytes(StandardCharsets.UTF_8));
-    }
-
-    private static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException impossible) {
-            throw new IllegalStateException("every Java platform has SHA-256", impossible);
-        }
     }
 }

@@ -1,5 +1,6 @@
 package dev.trimtab.agent.link;
 
+import dev.trimtab.core.name.HostAndPort;
 import dev.trimtab.core.name.VantageId;
 import dev.trimtab.core.observe.Report;
 import dev.trimtab.http.Proxies;
@@ -324,7 +325,7 @@ public final class GatewayLink implements VantageLink {
             socket.binaryMessageHandler(bytes -> received(connection, bytes.getBytes()));
             socket.closeHandler(closed -> lose(connection, connection.closeReason()));
             socket.exceptionHandler(broken -> LOG.debug("{}: {}", connection.where(), broken.toString()));
-            options.setHost(gateway.getHostString().replaceAll("^\\[|]$", ""))
+            options.setHost(HostAndPort.bare(gateway.getHostString()))
                     .setPort(gateway.getPort())
                     .setURI("/v1/link")
                     .setSsl(true)

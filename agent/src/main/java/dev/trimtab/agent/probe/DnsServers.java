@@ -1,5 +1,6 @@
 package dev.trimtab.agent.probe;
 
+import dev.trimtab.core.name.HostAndPort;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -206,7 +207,7 @@ final class DnsServers {
         int colon = text.lastIndexOf(':');
         boolean hasPort = colon >= 0 && (text.indexOf(':') == colon || text.startsWith("["));
         String host = hasPort ? text.substring(0, colon) : text;
-        String bare = host.startsWith("[") && host.endsWith("]") ? host.substring(1, host.length() - 1) : host;
+        String bare = HostAndPort.bare(host);
         if (!bare.matches("[0-9.]+|[0-9A-Fa-f:.]*:[0-9A-Fa-f:.]*")) {
             throw new IOException(text + " is not an IP address");
         }

@@ -1,20 +1,18 @@
 package dev.trimtab.agent.probe;
 
+import dev.trimtab.core.name.Sha256;
 import dev.trimtab.core.observe.Outcome;
 import dev.trimtab.core.observe.ProbeResult;
 import dev.trimtab.link.message.ProbeEvidence;
 import dev.trimtab.link.message.ProbeEvidence.ShownCertificate;
 import dev.trimtab.link.message.TargetSample;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.security.cert.CertificateEncodingException;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -173,9 +171,7 @@ final class EvidenceBuilder {
 
     private static String fingerprint(X509Certificate certificate) {
         try {
-            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(certificate.getEncoded()));
-        } catch (NoSuchAlgorithmException everyJdkHasIt) {
-            throw new IllegalStateException(everyJdkHasIt);
+            return Sha256.hex(certificate.getEncoded());
         } catch (CertificateEncodingException unreadable) {
             return "unreadable";
         }

@@ -1,5 +1,6 @@
 package dev.trimtab.agent.probe;
 
+import dev.trimtab.core.name.HostAndPort;
 import dev.trimtab.core.spec.RequestSpec.Scheme;
 import dev.trimtab.dns.InternationalName;
 import java.nio.charset.StandardCharsets;
@@ -61,7 +62,7 @@ record PageUrl(Scheme scheme, String host, int port, String target) {
 
     /** The host for SNI and certificates. An underscore is permitted, because browsers and DNS permit it. */
     private static String host(String typed) {
-        String host = typed.startsWith("[") && typed.endsWith("]") ? typed.substring(1, typed.length() - 1) : typed;
+        String host = HostAndPort.bare(typed);
         String bare = host.endsWith(".") ? host.substring(0, host.length() - 1) : host;
         // An invalid name is used unchanged; the DNS lookup will fail.
         return InternationalName.ascii(bare).orElse(bare).toLowerCase(Locale.ROOT);

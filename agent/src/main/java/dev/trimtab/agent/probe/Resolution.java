@@ -1,5 +1,6 @@
 package dev.trimtab.agent.probe;
 
+import dev.trimtab.core.name.HostAndPort;
 import dev.trimtab.core.spec.AddressFamily;
 import dev.trimtab.core.spec.Answer;
 import dev.trimtab.core.spec.ProbeKind;
@@ -145,7 +146,7 @@ sealed interface Resolution {
     private static String hostOf(String hostAndPort) {
         int colon = hostAndPort.lastIndexOf(':');
         String host = colon < 0 ? hostAndPort : hostAndPort.substring(0, colon);
-        return host.startsWith("[") && host.endsWith("]") ? host.substring(1, host.length() - 1) : host;
+        return HostAndPort.bare(host);
     }
 
     private static boolean literal(String host) {

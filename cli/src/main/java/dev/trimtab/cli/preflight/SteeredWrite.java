@@ -23,7 +23,6 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -56,16 +55,7 @@ record SteeredWrite(
         List<PreflightFinding> findings = new ArrayList<>();
         SteeredTest.Outcome outcome = new SteeredTest(api, TestRecord.steered(provider.zone()), TIMEOUT)
                 .run(
-                        SteeredTest.records(
-                                name,
-                                Capabilities.commonRegions(
-                                        name,
-                                        name.providers().stream()
-                                                .map(id -> Objects.requireNonNull(
-                                                        spec.providers().get(id)))
-                                                .flatMap(each -> ProviderTypes.capabilities(each).stream())
-                                                .toList()),
-                                clock.instant()),
+                        SteeredTest.records(name, ProviderTypes.commonRegions(name, spec), clock.instant()),
                         created -> unanswered(created).ifPresent(findings::add));
         String what = "the records of " + name.name().withoutDot() + ", tried at " + at;
         findings.addFirst(

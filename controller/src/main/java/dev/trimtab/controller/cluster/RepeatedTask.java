@@ -10,10 +10,10 @@ import org.slf4j.LoggerFactory;
  * @param what the task's name in the log
  * @param failed called for each exception and each error of the JVM, before it is logged
  */
-record RepeatedTask(String what, Runnable work, Runnable failed) implements Runnable {
+public record RepeatedTask(String what, Runnable work, Runnable failed) implements Runnable {
     private static final Logger LOG = LoggerFactory.getLogger(RepeatedTask.class);
 
-    RepeatedTask(String what, Runnable work) {
+    public RepeatedTask(String what, Runnable work) {
         this(what, work, () -> {});
     }
 

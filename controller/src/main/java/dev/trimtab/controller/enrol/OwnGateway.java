@@ -39,7 +39,7 @@ public record OwnGateway(InetSocketAddress bind, TlsFiles.Settings tls, Optional
             own.get()
                     .update(
                             Arrays.stream(gateways.split(","))
-                                    .map(one -> one.replaceFirst(":\\d+$", "").replaceAll("^\\[|]$", ""))
+                                    .map(one -> HostAndPort.bare(one.replaceFirst(":\\d+$", "")))
                                     .toList(),
                             now);
         }

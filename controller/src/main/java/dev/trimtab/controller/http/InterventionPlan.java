@@ -3,6 +3,7 @@ package dev.trimtab.controller.http;
 import dev.trimtab.core.health.Verdict;
 import dev.trimtab.core.intervention.Intervention;
 import dev.trimtab.core.intervention.Interventions;
+import dev.trimtab.core.name.Sha256;
 import dev.trimtab.core.name.Shares;
 import dev.trimtab.core.name.SteeredName;
 import dev.trimtab.core.plan.Move;
@@ -19,12 +20,8 @@ import dev.trimtab.core.status.RoundView;
 import dev.trimtab.operations.whatif.Destination;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -350,12 +347,6 @@ record InterventionPlan(
                 .append(' ')
                 .append(decision.wanted().map(plan -> plan.digest()).orElse("none"))
                 .append('\n'));
-        try {
-            byte[] hash =
-                    MessageDigest.getInstance("SHA-256").digest(all.toString().getBytes(StandardCharsets.UTF_8));
-            return HexFormat.of().formatHex(hash, 0, 8);
-        } catch (NoSuchAlgorithmException impossible) {
-            throw new IllegalStateException("every Java platform has SHA-256", impossible);
-        }
+        return Sha256.hex(all.toString()).substring(0, 16);
     }
 }

@@ -1,7 +1,7 @@
 package dev.trimtab.controller.notify;
 
+import dev.trimtab.environment.Variable;
 import java.net.URI;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -67,17 +67,17 @@ public record Receivers(
         List<Service> services = new ArrayList<>();
         webhook(variables, problems).ifPresent(services::add);
         pagerDuty(variables, problems).ifPresent(services::add);
-        file(variables, "TRIMTAB_NOTIFY_SLACK_URL_FILE", problems)
+        Variable.file(variables, "TRIMTAB_NOTIFY_SLACK_URL_FILE", problems)
                 .map(Slack::new)
                 .ifPresent(services::add);
-        file(variables, "TRIMTAB_NOTIFY_TEAMS_URL_FILE", problems)
+        Variable.file(variables, "TRIMTAB_NOTIFY_TEAMS_URL_FILE", problems)
                 .map(Teams::new)
                 .ifPresent(services::add);
         mail(variables, problems).ifPresent(services::add);
         return new Receivers(
                 services,
                 urls(variables, "TRIMTAB_NOTIFY_ALERTMANAGER", problems),
-                file(variables, "TRIMTAB_NOTIFY_CA_FILE", problems),
+                Variable.file(variables, "TRIMTAB_NOTIFY_CA_FILE", problems),
                 variables.getOrDefault("TRIMTAB_OWNER", "trimtab"),
                 new RunbookLinks(urls(variables, "TRIMTAB_NOTIFY_RUNBOOK_URL", problems).stream()
                         .findFirst()
@@ -93,7 +93,7 @@ public record Receivers(
 
     private static Optional<Service> webhook(Map<String, String> variables, List<String> problems) {
         List<URI> webhooks = urls(variables, "TRIMTAB_NOTIFY_WEBHOOK", problems);
-        Optional<Path> secrets = file(variables, "TRIMTAB_NOTIFY_WEBHOOK_SECRET_FILE", problems);
+        Optional<Path> secrets = Variable.file(variables, "TRIMTAB_NOTIFY_WEBHOOK_SECRET_FILE", problems);
         if (webhooks.size() > 1) {
             problems.add("TRIMTAB_NOTIFY_WEBHOOK accepts one address. To notify several receivers, set the address"
                     + " of a service that forwards");
@@ -107,7 +107,7 @@ public record Receivers(
     }
 
     private static Optional<Service> pagerDuty(Map<String, String> variables, List<String> problems) {
-        Optional<Path> key = file(variables, "TRIMTAB_NOTIFY_PAGERDUTY_KEY_FILE", problems);
+        Optional<Path> key = Variable.file(variables, "TRIMTAB_NOTIFY_PAGERDUTY_KEY_FILE", problems);
         List<URI> servers = urls(variables, "TRIMTAB_NOTIFY_PAGERDUTY_URL", problems);
         if (!servers.isEmpty() && key.isEmpty()) {
             problems.add(
@@ -122,7 +122,7 @@ public record Receivers(
         String from = variables.getOrDefault("TRIMTAB_NOTIFY_MAIL_FROM", "").strip();
         List<String> to = words(variables, "TRIMTAB_NOTIFY_MAIL_TO");
         String user = variables.getOrDefault("TRIMTAB_NOTIFY_MAIL_USER", "").strip();
-        Optional<Path> password = file(variables, "TRIMTAB_NOTIFY_MAIL_PASSWORD_FILE", problems);
+        Optional<Path> password = Variable.file(variables, "TRIMTAB_NOTIFY_MAIL_PASSWORD_FILE", problems);
         if (server.isEmpty() && from.isEmpty() && to.isEmpty() && user.isEmpty() && password.isEmpty()) {
             return Optional.empty();
         }
@@ -189,17 +189,5 @@ public record Receivers(
         } catch (IllegalArgumentException malformed) {
             return Optional.empty();
         }
-    }
-
-    private static Optional<Path> file(Map<String, String> variables, String key, List<String> problems) {
-        String value = variables.getOrDefault(key, "").strip();
-        if (value.isEmpty()) {
-            return Optional.empty();
-        }
-        Path file = Path.of(value).toAbsolutePath();
-        if (!Files.isReadable(file)) {
-            problems.add(key + ": " + file + " cannot be read");
-        }
-        return Optional.of(file);
     }
 }

@@ -1,10 +1,10 @@
 package dev.trimtab.controller.signin;
 
+import dev.trimtab.environment.Variable;
 import io.netty.util.NetUtil;
 import java.net.InetAddress;
 import java.net.URI;
 import java.net.URISyntaxException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -92,8 +92,8 @@ public record SignInSettings(Optional<Oidc> singleSignOn, Optional<Path> emergen
         return Optional.of(new Oidc(
                 issuer,
                 client,
-                file(variables, "TRIMTAB_OIDC_CLIENT_SECRET_FILE", problems),
-                file(variables, "TRIMTAB_OIDC_CA_FILE", problems),
+                Variable.file(variables, "TRIMTAB_OIDC_CLIENT_SECRET_FILE", problems),
+                Variable.file(variables, "TRIMTAB_OIDC_CA_FILE", problems),
                 String.join(" ", scopes),
                 text(variables, "TRIMTAB_OIDC_NAME_CLAIM", "preferred_username"),
                 text(variables, "TRIMTAB_OIDC_GROUPS_CLAIM", "groups"),
@@ -140,14 +140,5 @@ public record SignInSettings(Optional<Oidc> singleSignOn, Optional<Path> emergen
     private static String text(Map<String, String> variables, String key, String otherwise) {
         String text = variables.getOrDefault(key, "").strip();
         return text.isEmpty() ? otherwise : text;
-    }
-
-    private static Optional<Path> file(Map<String, String> variables, String key, List<String> problems) {
-        Optional<Path> file = Optional.of(text(variables, key, ""))
-                .filter(name -> !name.isEmpty())
-                .map(name -> Path.of(name).toAbsolutePath());
-        file.filter(path -> !Files.isReadable(path))
-                .ifPresent(path -> problems.add(key + ": " + path + " cannot be read"));
-        return file;
     }
 }

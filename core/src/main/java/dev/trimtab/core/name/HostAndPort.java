@@ -2,7 +2,7 @@ package dev.trimtab.core.name;
 
 import java.net.InetSocketAddress;
 
-/** Writes {@code host:port} as URLs have it: an IPv6 address stands in brackets. */
+/** Reads and writes {@code host:port} as URLs have it: an IPv6 address stands in brackets. */
 public final class HostAndPort {
     private HostAndPort() {}
 
@@ -13,6 +13,26 @@ public final class HostAndPort {
 
     public static String of(String host, int port) {
         return host(host) + ":" + port;
+    }
+
+    /**
+     * Does not look up the host.
+     *
+     * @throws IllegalArgumentException when the text does not end with a port
+     */
+    public static InetSocketAddress parse(String text) {
+        int colon = text.lastIndexOf(':');
+        if (colon < 0) {
+            throw new IllegalArgumentException("not host:port: " + text);
+        }
+        return InetSocketAddress.createUnresolved(
+                bare(text.substring(0, colon).strip()),
+                Integer.parseInt(text.substring(colon + 1).strip()));
+    }
+
+    /** A host without the brackets of an IPv6 address. */
+    public static String bare(String host) {
+        return host.startsWith("[") && host.endsWith("]") ? host.substring(1, host.length() - 1) : host;
     }
 
     /** The part before the port. */

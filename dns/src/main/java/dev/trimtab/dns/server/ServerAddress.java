@@ -1,5 +1,6 @@
 package dev.trimtab.dns.server;
 
+import dev.trimtab.core.name.HostAndPort;
 import io.netty.util.NetUtil;
 import java.net.InetSocketAddress;
 import java.util.Arrays;
@@ -51,10 +52,7 @@ public final class ServerAddress {
     public static ServerAddress parse(String text) {
         boolean bareIpv6 = !text.startsWith("[") && text.indexOf(':') != text.lastIndexOf(':');
         int colon = bareIpv6 || text.endsWith("]") ? -1 : text.lastIndexOf(':');
-        String host = colon < 0 ? text : text.substring(0, colon);
-        if (host.startsWith("[") && host.endsWith("]")) {
-            host = host.substring(1, host.length() - 1);
-        }
+        String host = HostAndPort.bare(colon < 0 ? text : text.substring(0, colon));
         if (host.isEmpty()) {
             throw new IllegalArgumentException("address without a host: " + text);
         }

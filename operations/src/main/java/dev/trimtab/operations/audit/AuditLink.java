@@ -1,8 +1,8 @@
 package dev.trimtab.operations.audit;
 
+import dev.trimtab.core.name.Sha256;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Collections;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
@@ -100,28 +100,24 @@ public record AuditLink(
 
     private static String hash(
             String controller, long sequence, String previous, AuditEntry entry, SortedMap<String, String> heads) {
-        try {
-            MessageDigest digest = MessageDigest.getInstance("SHA-256");
-            // The length before each part ensures that different entries never have the same bytes.
-            for (String part : List.of(
-                    controller,
-                    Long.toString(sequence),
-                    previous,
-                    entry.id(),
-                    Long.toString(entry.at().toEpochMilli()),
-                    entry.actor(),
-                    entry.action(),
-                    entry.subject(),
-                    entry.sentence(),
-                    heads.toString())) {
-                byte[] bytes = part.getBytes(StandardCharsets.UTF_8);
-                digest.update((bytes.length + ":").getBytes(StandardCharsets.US_ASCII));
-                digest.update(bytes);
-            }
-            return HexFormat.of().formatHex(digest.digest());
-        } catch (NoSuchAlgorithmException impossible) {
-            throw new IllegalStateException("every Java platform has SHA-256", impossible);
+        MessageDigest digest = Sha256.begin();
+        // The length before each part ensures that different entries never have the same bytes.
+        for (String part : List.of(
+                controller,
+                Long.toString(sequence),
+                previous,
+                entry.id(),
+                Long.toString(entry.at().toEpochMilli()),
+                entry.actor(),
+                entry.action(),
+                entry.subject(),
+                entry.sentence(),
+                heads.toString())) {
+            byte[] bytes = part.getBytes(StandardCharsets.UTF_8);
+            digest.update((bytes.length + ":").getBytes(StandardCharsets.US_ASCII));
+            digest.update(bytes);
         }
+        return HexFormat.of().formatHex(digest.digest());
     }
 
     /** As reports and {@code trimtab audit} write it in JSON. */

@@ -4,14 +4,11 @@ import dev.trimtab.core.event.Event;
 import dev.trimtab.core.intervention.Intervention;
 import dev.trimtab.core.name.ImmutableMaps;
 import dev.trimtab.core.name.RegionId;
+import dev.trimtab.core.name.Sha256;
 import dev.trimtab.core.name.Shares;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -146,15 +143,7 @@ public record DrillRun(
 
     /** A digest of what the run will do. People approve this. */
     public String plan() {
-        try {
-            byte[] digest = MessageDigest.getInstance("SHA-256")
-                    .digest(List.of(id, drill, limits, before, during)
-                            .toString()
-                            .getBytes(StandardCharsets.UTF_8));
-            return HexFormat.of().formatHex(digest, 0, 8);
-        } catch (NoSuchAlgorithmException impossible) {
-            throw new IllegalStateException("every Java platform has SHA-256", impossible);
-        }
+        return Sha256.hex(List.of(id, drill, limits, before, during).toString()).substring(0, 16);
     }
 
     /** When the run was free to start: at its request, or with its last approval. */
