@@ -11,10 +11,12 @@ import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
 /**
@@ -44,6 +46,9 @@ record ApiContract(JsonObject json, List<Operation> operations) {
      *
      * @param permission empty when it needs no token
      * @param query its query parameters by name
+     * @param streams whether its answer has no end, and so no time limit: {@code x-stream}
+     * @param bodyBytesMax {@code x-body-bytes-max}. Configurations need more than other bodies; callers without a token get only what two public keys, or a code of an identity provider, need
+     * @param millisMax for receiving and answering it: {@code x-seconds-max}. That of a sign-in covers three requests to the identity provider
      */
     record Operation(
             String id,
@@ -52,7 +57,10 @@ record ApiContract(JsonObject json, List<Operation> operations) {
             Optional<Permission> permission,
             Forward forward,
             SortedMap<String, RequestSchema> query,
-            Optional<RequestSchema> body) {
+            Optional<RequestSchema> body,
+            boolean streams,
+            int bodyBytesMax,
+            long millisMax) {
         /** Its path as the router writes it. */
         String route() {
             return path.replaceAll("\\{(\\w+)}", ":$1");
@@ -60,11 +68,6 @@ record ApiContract(JsonObject json, List<Operation> operations) {
 
         boolean reads() {
             return method.equals(HttpMethod.GET);
-        }
-
-        /** Whether its answer has no end. */
-        boolean streams() {
-            return path.endsWith("/stream");
         }
 
         private boolean at(String asked) {
@@ -113,7 +116,20 @@ record ApiContract(JsonObject json, List<Operation> operations) {
                 query,
                 Optional.ofNullable(operation.getJsonObject("requestBody"))
                         .map(body -> body.getJsonObject("content").getJsonObject("application/json"))
-                        .map(media -> RequestSchema.of(media.getJsonObject("schema"), contract)));
+                        .map(media -> RequestSchema.of(media.getJsonObject("schema"), contract)),
+                operation.getBoolean("x-stream", false),
+                operation.getInteger("x-body-bytes-max", ApiServer.BODY_BYTES_MAX),
+                Optional.ofNullable(operation.getLong("x-seconds-max"))
+                        .map(TimeUnit.SECONDS::toMillis)
+                        .orElse(ApiServer.REQUEST_MILLIS_MAX));
+    }
+
+    /** @throws NoSuchElementException when the contract has no such {@code operationId} */
+    Operation operation(String id) {
+        return operations.stream()
+                .filter(operation -> operation.id.equals(id))
+                .findFirst()
+                .orElseThrow();
     }
 
     /** The operation that a request asks for; empty when there is none. */

@@ -41,6 +41,11 @@ final class ApiExchange {
         request.put(OPERATION, operation);
     }
 
+    /** Empty before {@link #begin}, and for a request that is not in the contract. */
+    static Optional<ApiContract.Operation> operation(RoutingContext request) {
+        return Optional.ofNullable(request.get(OPERATION));
+    }
+
     /** The body, which conforms to the contract. It has no field that is null. */
     static JsonObject body(RoutingContext request) {
         return checked(request).whole();
@@ -48,7 +53,7 @@ final class ApiExchange {
 
     /** The body with its faults, for a function that reports them together with its own. */
     static RequestSchema.Checked checked(RoutingContext request) {
-        return Optional.ofNullable(request.<ApiContract.Operation>get(OPERATION))
+        return operation(request)
                 .flatMap(ApiContract.Operation::body)
                 .orElseThrow(() -> new IllegalStateException("the contract has no body for this request"))
                 .body(sent(request));

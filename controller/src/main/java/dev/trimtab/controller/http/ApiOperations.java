@@ -24,8 +24,8 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * The function of each operation of the contract that needs a token, by its {@code operationId}. The contract alone has the
- * paths, methods, parameters and permissions.
+ * The function of each operation of the contract, by its {@code operationId}. The contract alone has the paths, methods,
+ * parameters, permissions and limits.
  */
 final class ApiOperations {
     private final ApiPorts ports;
@@ -38,7 +38,10 @@ final class ApiOperations {
     private final GivenAnswers given;
     private final Map<String, Consumer<Route>> functions = new TreeMap<>();
 
-    ApiOperations(Vertx vertx, ApiPorts ports, Access access, EnrolRoutes enrolments, GivenAnswers given) {
+    /** Apart from the others, so that an operation whose permission was forgotten stops the start, and is not open to everybody. */
+    private final Map<String, Consumer<Route>> withoutToken = new TreeMap<>();
+
+    ApiOperations(Vertx vertx, ApiPorts ports, Access access, EnrolRoutes enrolments, ApiContract contract) {
         this.ports = ports;
         this.interventions = new InterventionRoutes(ports);
         this.events = new EventRoutes(ports.journal(), access);
@@ -46,13 +49,14 @@ final class ApiOperations {
         this.configs = new ConfigRoutes(ports);
         this.weights = new WeightRoutes(ports, configs);
         this.enrolments = enrolments;
-        this.given = given;
+        this.given = new GivenAnswers(ports.clock());
         reads(vertx, access);
         writes();
         SignInRoutes signIn = new SignInRoutes(ports.signIn(), access);
         answer("session", signIn::session);
         blocking("signOut", signIn::signOut);
         answer("createSignInLink", signIn::link);
+        openOperations(vertx, access, contract, signIn);
     }
 
     DrillScheduler drillScheduler() {
@@ -69,11 +73,62 @@ final class ApiOperations {
         functions.put(operation, route -> ApiExchange.blocking(route, function));
     }
 
+    /** The function of an operation that needs no token. It must not block. */
+    private void open(String operation, Handler<RoutingContext> function) {
+        withoutToken.put(operation, route -> route.handler(ApiExchange.guarded(function)));
+    }
+
     /** Connects operations of the contract to their functions. */
     void serve(Router router, Stream<ApiContract.Operation> operations) {
-        operations.forEach(operation -> Optional.ofNullable(functions.get(operation.id()))
+        operations.forEach(operation -> Optional.ofNullable(
+                        (operation.permission().isPresent() ? functions : withoutToken).get(operation.id()))
                 .orElseThrow(() -> new IllegalStateException("no function for operation " + operation.id()))
                 .accept(router.route(operation.method(), operation.route())));
+    }
+
+    private void openOperations(Vertx vertx, Access access, ApiContract contract, SignInRoutes signIn) {
+        open("livez", request -> ApiExchange.json(request, 200, new JsonObject().put("live", true)));
+        open("readyz", request -> readyz(request, access));
+        open(
+                "metrics",
+                new MetricsRoute(
+                        vertx, () -> ports.metrics().scrape(ports.view().get())));
+        open("contract", request -> ApiExchange.json(request, 200, contract.json()));
+        StatusRoutes status = new StatusRoutes(vertx, ports);
+        open("publicStatus", status::json);
+        open("statusPage", status::page);
+        open("signInWays", request -> {
+            ApiExchange.begin(request, contract.operation("signInWays"));
+            signIn.ways(request);
+        });
+        open("beginSignIn", apart(signIn::redirect));
+        open("signIn", apart(signIn::create));
+        withoutToken.put("runbook", route -> ApiExchange.blocking(route, Runbooks::answer));
+        withoutToken.put("enrol", route -> ApiExchange.blocking(route, this::enrol));
+    }
+
+    /** Callers without a token must not occupy the worker threads that drains need. */
+    private static Handler<RoutingContext> apart(Handler<RoutingContext> function) {
+        return request ->
+                Thread.startVirtualThread(() -> ApiExchange.guarded(function).handle(request));
+    }
+
+    private void readyz(RoutingContext request, Access access) {
+        Optional<RoundView> view = ports.view().get();
+        Readiness readiness = Readiness.of(view, access.troubles());
+        // If no controller has finished a round, a load balancer must still send them DNS queries.
+        boolean serves = readiness.state() == Readiness.State.READY
+                || ("for=dns".equals(request.request().query())
+                        && ports.peers().neededForDns().getAsBoolean());
+        ApiExchange.json(request, serves ? 200 : 503, readiness.json(view));
+    }
+
+    /** The body has a token of its own. */
+    private void enrol(RoutingContext request) {
+        ApiExchange.json(
+                request,
+                200,
+                given.once(IdempotencyKey.of(request, ""), () -> enrolments.enrol(ApiExchange.body(request))));
     }
 
     private void reads(Vertx vertx, Access access) {

@@ -3,12 +3,9 @@ package dev.trimtab.controller.http;
 import dev.trimtab.controller.cluster.PeerControllers;
 import dev.trimtab.controller.tls.CertificateExpiryEvents;
 import dev.trimtab.core.name.VantageId;
-import dev.trimtab.core.status.RoundView;
-import dev.trimtab.link.Enrolment;
 import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServerRequest;
-import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import io.vertx.ext.web.handler.BodyHandler;
@@ -27,15 +24,11 @@ import org.slf4j.LoggerFactory;
  * plan, record or name.
  */
 public final class ApiServer implements AutoCloseable {
+    /** For an operation without {@code x-body-bytes-max}. */
     static final int BODY_BYTES_MAX = 64 * 1024;
 
-    /** Time limit for receiving and answering a request, except streams. */
+    /** For receiving and answering a request. An operation may have less, in {@code x-seconds-max}. */
     static final long REQUEST_MILLIS_MAX = 30_000;
-
-    /** Keys under which a route with smaller limits names them, for the answer to a request that exceeds them. */
-    static final String BODY_LIMIT = "trimtab.bodyLimit";
-
-    static final String TIME_LIMIT = "trimtab.timeLimit";
 
     private static final Logger LOG = LoggerFactory.getLogger(ApiServer.class);
 
@@ -44,7 +37,7 @@ public final class ApiServer implements AutoCloseable {
     private final Access access;
     private final ApiPorts ports;
     private final EnrolRoutes enrolments;
-    private final GivenAnswers given;
+
     private final ApiOperations operations;
     private final ConsoleConnection console;
     private final LeaderProxy leader;
@@ -60,8 +53,8 @@ public final class ApiServer implements AutoCloseable {
         this.ports = ports;
         this.access = new Access(settings, ports, contract);
         this.enrolments = new EnrolRoutes(ports);
-        this.given = new GivenAnswers(ports.clock());
-        this.operations = new ApiOperations(vertx, ports, access, enrolments, given);
+
+        this.operations = new ApiOperations(vertx, ports, access, enrolments, contract);
         this.leader = new LeaderProxy(vertx, ports, access);
     }
 
@@ -99,7 +92,7 @@ public final class ApiServer implements AutoCloseable {
     /** Answers {@code POST /enrol} alone, for the gateway. */
     public Handler<HttpServerRequest> enrolments() {
         Router router = routerWithProblems();
-        enrol(router);
+        serveWithoutToken(router, contract.operation("enrol"));
         return router;
     }
 
@@ -125,28 +118,20 @@ public final class ApiServer implements AutoCloseable {
 
     private Router router() {
         Router router = routerWithProblems();
-        router.get("/livez").handler(request -> ApiExchange.json(request, 200, new JsonObject().put("live", true)));
-        router.get("/readyz").handler(this::readyz);
-        router.get("/metrics")
-                .handler(new MetricsRoute(
-                        vertx, () -> ports.metrics().scrape(ports.view().get())));
-        ApiExchange.blocking(router.get("/runbooks/:page"), Runbooks::answer);
-        router.get("/v1/openapi.json").handler(request -> ApiExchange.json(request, 200, contract.json()));
         console.console(ports.clock()).into(router);
-        new StatusRoutes(vertx, ports).into(router);
-        enrol(router);
-        new SignInRoutes(ports.signIn(), access).withoutToken(router, this::begin);
+        contract.operations().stream()
+                .filter(operation -> operation.permission().isEmpty())
+                .forEach(operation -> serveWithoutToken(router, operation));
         router.route("/v1/*").handler(access::check);
         router.route("/v1/*").handler(ApiExchange.guarded(this::begin));
         operations.serve(router, contract(ApiContract.Operation::streams));
-        router.route("/v1/*").handler(TimeoutHandler.create(REQUEST_MILLIS_MAX, 408));
+        router.route("/v1/*").handler(ApiServer::limitTime);
         leader.serve(router, contract(operation -> operation.reads() && !operation.streams()));
         operations.serve(router, contract(operation -> operation.reads() && !operation.streams()));
-        // Configurations need a larger size limit than other requests.
-        router.post("/v1/config/revisions").handler(BodyHandler.create(false).setBodyLimit(ConfigRoutes.BYTES_MAX));
+
         // Registered for all methods: otherwise Vert.x would answer unknown paths with 405 instead of 404.
         router.route("/v1/*").handler(ApiExchange::requireJson);
-        router.route("/v1/*").handler(BodyHandler.create(false).setBodyLimit(BODY_BYTES_MAX));
+        router.route("/v1/*").handler(ApiServer::readBody);
         ApiExchange.blocking(router.route("/v1/*"), access::checkLimits);
         leader.serve(
                 router,
@@ -164,18 +149,36 @@ public final class ApiServer implements AutoCloseable {
                 .filter(which);
     }
 
-    /** Registered before the check of API tokens, because enrolment uses its own token in the body. */
-    private void enrol(Router router) {
-        router.post(Enrolment.PATH).handler(TimeoutHandler.create(REQUEST_MILLIS_MAX, 408));
-        router.post(Enrolment.PATH).handler(ApiExchange.guarded(this::begin));
-        router.post(Enrolment.PATH).handler(ApiExchange::requireJson);
-        router.post(Enrolment.PATH).handler(BodyHandler.create(false).setBodyLimit(EnrolRoutes.BYTES_MAX));
-        ApiExchange.blocking(
-                router.post(Enrolment.PATH),
-                request -> ApiExchange.json(
-                        request,
-                        200,
-                        given.once(IdempotencyKey.of(request, ""), () -> enrolments.enrol(ApiExchange.body(request)))));
+    /** Must come before the check of tokens. Those without a body take any query, because monitors and caches add their own. */
+    private void serveWithoutToken(Router router, ApiContract.Operation operation) {
+        if (operation.body().isPresent()) {
+            router.route(operation.method(), operation.route())
+                    .handler(ApiExchange.guarded(this::begin))
+                    .handler(ApiServer::limitTime)
+                    .handler(ApiExchange::requireJson)
+                    .handler(ApiServer::readBody);
+        }
+        operations.serve(router, Stream.of(operation));
+    }
+
+    private static void limitTime(RoutingContext request) {
+        TimeoutHandler.create(millisMax(request), 408).handle(request);
+    }
+
+    private static void readBody(RoutingContext request) {
+        BodyHandler.create(false).setBodyLimit(bodyBytesMax(request)).handle(request);
+    }
+
+    private static long millisMax(RoutingContext request) {
+        return ApiExchange.operation(request)
+                .map(ApiContract.Operation::millisMax)
+                .orElse(REQUEST_MILLIS_MAX);
+    }
+
+    private static int bodyBytesMax(RoutingContext request) {
+        return ApiExchange.operation(request)
+                .map(ApiContract.Operation::bodyBytesMax)
+                .orElse(BODY_BYTES_MAX);
     }
 
     private void begin(RoutingContext request) {
@@ -183,16 +186,6 @@ public final class ApiServer implements AutoCloseable {
         contract.find(request.request().method(), request.normalizedPath())
                 .ifPresent(operation -> ApiExchange.begin(request, operation));
         request.next();
-    }
-
-    private void readyz(RoutingContext request) {
-        Optional<RoundView> view = ports.view().get();
-        Readiness readiness = Readiness.of(view, access.troubles());
-        // If no controller has finished a round, a load balancer must still send them DNS queries.
-        boolean serves = readiness.state() == Readiness.State.READY
-                || ("for=dns".equals(request.request().query())
-                        && ports.peers().neededForDns().getAsBoolean());
-        ApiExchange.json(request, serves ? 200 : 503, readiness.json(view));
     }
 
     private static String path(RoutingContext request) {
@@ -217,9 +210,8 @@ public final class ApiServer implements AutoCloseable {
         String detail = switch (code) {
             case NOT_FOUND -> "this path does not exist; GET /v1/openapi.json lists all paths";
             case METHOD_NOT_ALLOWED -> request.request().method() + " is not supported at this path";
-            case BODY_TOO_LARGE -> "the body may have at most " + request.get(BODY_LIMIT, BODY_BYTES_MAX) + " bytes";
-            case REQUEST_TIMEOUT ->
-                "a request may take at most " + request.get(TIME_LIMIT, REQUEST_MILLIS_MAX) / 1000 + " s";
+            case BODY_TOO_LARGE -> "the body may have at most " + bodyBytesMax(request) + " bytes";
+            case REQUEST_TIMEOUT -> "a request may take at most " + millisMax(request) / 1000 + " s";
             case INTERNAL -> "the controller's log has the details";
             default -> "the request is malformed";
         };

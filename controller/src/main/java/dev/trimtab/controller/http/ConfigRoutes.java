@@ -21,8 +21,6 @@ import java.util.Optional;
  * recorded in the audit. If it is in a file, the API can only read it. Methods block.
  */
 final class ConfigRoutes {
-    /** A configuration with ten thousand names has some megabytes, and JSON escapes make it longer. */
-    static final int BYTES_MAX = 16 << 20;
 
     private static final int LISTED_MAX = 100;
 

@@ -29,8 +29,6 @@ import org.slf4j.LoggerFactory;
  * block.
  */
 final class EnrolRoutes {
-    /** Enough for two public keys and a secret. */
-    static final int BYTES_MAX = 4 * 1024;
 
     /** For documentation (RFC 5398). */
     private static final Network EXAMPLE_NETWORK = new Network(64500);

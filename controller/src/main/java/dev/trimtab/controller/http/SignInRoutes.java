@@ -6,23 +6,13 @@ import dev.trimtab.core.event.PrintableText;
 import dev.trimtab.result.ApiFailure;
 import dev.trimtab.result.Result;
 import io.vertx.core.json.JsonObject;
-import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
-import io.vertx.ext.web.handler.BodyHandler;
-import io.vertx.ext.web.handler.TimeoutHandler;
 import java.util.Arrays;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Set;
-import java.util.function.Consumer;
 
 /** The operations with which people sign in and out. */
 final class SignInRoutes {
-    /** Some identity providers have codes of 2 KB. */
-    static final int BYTES_MAX = 8 * 1024;
-
-    /** Longer than the three requests to the identity provider that one sign-in can need. */
-    private static final long REQUEST_MILLIS_MAX = 20_000;
 
     private final SignIn signIn;
     private final Access access;
@@ -32,32 +22,7 @@ final class SignInRoutes {
         this.access = access;
     }
 
-    /**
-     * The operations that need no token.
-     *
-     * @param begin checks a request against the contract
-     */
-    void withoutToken(Router router, Consumer<RoutingContext> begin) {
-        router.get("/v1/sign-in").handler(ApiExchange.guarded(begin::accept)).handler(this::ways);
-        for (String path : List.of("/v1/sign-in/requests", "/v1/sessions")) {
-            router.post(path).handler(TimeoutHandler.create(REQUEST_MILLIS_MAX, 408));
-            router.post(path).handler(ApiExchange.guarded(request -> {
-                request.put(ApiServer.BODY_LIMIT, BYTES_MAX).put(ApiServer.TIME_LIMIT, REQUEST_MILLIS_MAX);
-                begin.accept(request);
-            }));
-            router.post(path).handler(ApiExchange::requireJson);
-            router.post(path).handler(BodyHandler.create(false).setBodyLimit(BYTES_MAX));
-        }
-        router.post("/v1/sign-in/requests").handler(request -> apart(request, this::redirect));
-        router.post("/v1/sessions").handler(request -> apart(request, this::create));
-    }
-
-    /** Callers without a token must not occupy the worker threads that drains need. */
-    private static void apart(RoutingContext request, Consumer<RoutingContext> function) {
-        Thread.startVirtualThread(() -> ApiExchange.guarded(function::accept).handle(request));
-    }
-
-    private void ways(RoutingContext request) {
+    void ways(RoutingContext request) {
         ApiExchange.json(
                 request,
                 200,
@@ -73,14 +38,14 @@ final class SignInRoutes {
                         .json());
     }
 
-    private void redirect(RoutingContext request) {
+    void redirect(RoutingContext request) {
         SignIn.Redirect redirect =
                 granted(signIn.redirect(ApiExchange.body(request).getString("redirectUri")));
         ApiExchange.json(
                 request, 200, new JsonObject().put("url", redirect.url()).put("pending", redirect.pending()));
     }
 
-    private void create(RoutingContext request) {
+    void create(RoutingContext request) {
         JsonObject body = ApiExchange.body(request);
         Set<String> fields = new HashSet<>(body.fieldNames());
         if (fields.equals(Set.of("link"))) {

@@ -9,7 +9,6 @@ import dev.trimtab.operations.status.PublicStatus;
 import dev.trimtab.sim.render.StatusPage;
 import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;
-import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import java.time.Duration;
 import java.util.Optional;
@@ -35,9 +34,12 @@ final class StatusRoutes {
         this.worker = vertx.createSharedWorkerExecutor("status-page", 1);
     }
 
-    void into(Router router) {
-        router.get("/status.json").handler(request -> answer(request, "application/json"));
-        router.get("/status").handler(request -> answer(request, "text/html; charset=utf-8"));
+    void json(RoutingContext request) {
+        answer(request, "application/json");
+    }
+
+    void page(RoutingContext request) {
+        answer(request, "text/html; charset=utf-8");
     }
 
     private void answer(RoutingContext request, String type) {

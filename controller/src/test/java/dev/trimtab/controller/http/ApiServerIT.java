@@ -26,6 +26,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ApiServerIT extends AgainstRunningApi {
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -204,12 +206,20 @@ class ApiServerIT extends AgainstRunningApi {
         assertThat(pointers).containsExactlyInAnyOrder("/cdn", "/names/0", "/ttl", "/colour", "/reason");
     }
 
+    @ParameterizedTest
+    @CsvSource({"/v1/drains, 65536", "/v1/sessions, 8192", "/v1/sign-in/requests, 8192", "/enrol, 4096"})
+    void a_body_may_have_the_size_that_the_contract_gives_its_operation(String path, int limit) throws Exception {
+        assertProblem(send("POST", path, "x".repeat(limit)), 400, "validation-failed");
+        HttpResponse<String> refused = send("POST", path, "x".repeat(limit + 1));
+        assertProblem(refused, 413, "body-too-large");
+        assertThat(refused.body()).contains("at most " + limit + " bytes");
+    }
+
     @Test
     void malformed_requests_are_refused() throws Exception {
         for (String body : List.of("", "{", "[]", "null", "17", "\"x\"", "{\"cdn\":{}}", "[".repeat(5_000))) {
             assertProblem(send("POST", "/v1/drains", body), 400, "validation-failed");
         }
-        assertProblem(send("POST", "/v1/drains", "x".repeat(ApiServer.BODY_BYTES_MAX + 1)), 413, "body-too-large");
         assertProblem(get("/v1/nothing"), 404, "not-found");
         assertProblem(get("/v1/names/nothing.example"), 404, "not-found");
         assertProblem(send("DELETE", "/v1/overview", ""), 405, "method-not-allowed");

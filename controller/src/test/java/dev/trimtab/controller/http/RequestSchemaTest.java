@@ -60,7 +60,8 @@ class RequestSchemaTest {
             startDrain | dryRun | TRUE      | dryRun must be true or false
             """)
     void a_wrong_parameter_is_refused(String operation, String parameter, String value, String detail) {
-        assertThatThrownBy(() -> operation(operation).query().get(parameter).requireParameter(parameter, value))
+        assertThatThrownBy(() ->
+                        CONTRACT.operation(operation).query().get(parameter).requireParameter(parameter, value))
                 .hasMessage(detail);
     }
 
@@ -68,7 +69,8 @@ class RequestSchemaTest {
     void the_longest_wait_for_events_ends_before_the_request_does() {
         String tooLong = ApiServer.REQUEST_MILLIS_MAX / 1000 + "s";
 
-        assertThatThrownBy(() -> operation("events").query().get("wait").requireParameter("wait", tooLong))
+        assertThatThrownBy(
+                        () -> CONTRACT.operation("events").query().get("wait").requireParameter("wait", tooLong))
                 .isInstanceOf(ApiProblem.class);
     }
 
@@ -85,13 +87,6 @@ class RequestSchemaTest {
     }
 
     private static RequestSchema.Checked checked(String operation, String body) {
-        return operation(operation).body().orElseThrow().body(new JsonObject(body));
-    }
-
-    private static ApiContract.Operation operation(String id) {
-        return CONTRACT.operations().stream()
-                .filter(one -> one.id().equals(id))
-                .findFirst()
-                .orElseThrow();
+        return CONTRACT.operation(operation).body().orElseThrow().body(new JsonObject(body));
     }
 }
