@@ -9,12 +9,9 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.StreamSupport;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** A command that calls a controller's API. {@link ChangeCommand} adds {@code --dry-run}. */
-abstract class ApiCommand implements Callable<Integer> {
+abstract class ApiCommand extends Subcommand implements Callable<Integer> {
     static final String SEND_ANYWAY = "Send users to a failing target?";
 
     @Mixin
@@ -23,19 +20,10 @@ abstract class ApiCommand implements Callable<Integer> {
     @Mixin
     OutputOptions format = new OutputOptions();
 
-    @Option(
-            names = {"-h", "--help"},
-            usageHelp = true,
-            description = "Show this help.")
-    boolean help;
-
-    @Spec
-    CommandSpec spec = CommandSpec.create();
-
     @Override
     public Integer call() {
         try (Client client = new Client(server)) {
-            return run(prepared(client), Output.of(format, spec)).code();
+            return run(prepared(client), Output.of(format, command)).code();
         }
     }
 
@@ -92,11 +80,11 @@ abstract class ApiCommand implements Callable<Integer> {
     }
 
     private Optional<BufferedReader> terminal() {
-        return ((TrimtabCli) spec.root().userObject()).terminal;
+        return ((TrimtabCli) command.root().userObject()).terminal;
     }
 
     void message(String text) {
-        spec.commandLine().getErr().println(text);
-        spec.commandLine().getErr().flush();
+        command.commandLine().getErr().println(text);
+        command.commandLine().getErr().flush();
     }
 }

@@ -2,21 +2,10 @@ package dev.trimtab.cli;
 
 import java.util.ArrayList;
 import java.util.List;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** A command that only has subcommands. */
-abstract class CommandGroup implements Runnable {
-    @Option(
-            names = {"-h", "--help"},
-            usageHelp = true,
-            description = "Show this help.")
-    boolean help;
-
-    @Spec
-    CommandSpec command = CommandSpec.create();
+public abstract class CommandGroup extends Subcommand implements Runnable {
 
     @Override
     public void run() {

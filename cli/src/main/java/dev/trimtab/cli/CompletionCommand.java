@@ -2,10 +2,7 @@ package dev.trimtab.cli;
 
 import java.util.Locale;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Prints the script that lets a shell complete commands. The script asks {@link CompleteCommand}. */
 @Command(
@@ -19,7 +16,7 @@ import picocli.CommandLine.Spec;
             "zsh:     source <(trimtab completion zsh)",
             "fish:    trimtab completion fish | source"
         })
-final class CompletionCommand implements Runnable {
+final class CompletionCommand extends Subcommand implements Runnable {
     /** The supported shells. */
     enum Shell {
         BASH("""
@@ -65,21 +62,12 @@ final class CompletionCommand implements Runnable {
         }
     }
 
-    @Option(
-            names = {"-h", "--help"},
-            usageHelp = true,
-            description = "Show this help.")
-    boolean help;
-
     @Parameters(paramLabel = "SHELL", description = "bash, zsh or fish.")
     Shell shell = Shell.BASH;
 
-    @Spec
-    CommandSpec spec = CommandSpec.create();
-
     @Override
     public void run() {
-        spec.commandLine().getOut().print(shell.script);
-        spec.commandLine().getOut().flush();
+        command.commandLine().getOut().print(shell.script);
+        command.commandLine().getOut().flush();
     }
 }

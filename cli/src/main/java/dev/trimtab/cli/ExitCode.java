@@ -4,7 +4,7 @@ import java.util.Arrays;
 import java.util.stream.Collectors;
 
 /** Exit codes, on which scripts rely. */
-enum ExitCode {
+public enum ExitCode {
     OK(0, "success"),
     ERROR(1, "any other error"),
     USAGE(2, "invalid options or arguments, or the server rejected the request as invalid"),
@@ -28,7 +28,7 @@ enum ExitCode {
         this.meaning = meaning;
     }
 
-    int code() {
+    public int code() {
         return code;
     }
 

@@ -2,20 +2,9 @@ package dev.trimtab.cli;
 
 import java.io.PrintWriter;
 import java.util.concurrent.Callable;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** A command that reads files and needs no controller. */
-abstract class OfflineCommand implements Callable<Integer> {
-    @Option(
-            names = {"-h", "--help"},
-            usageHelp = true,
-            description = "Show this help.")
-    boolean help;
-
-    @Spec
-    CommandSpec command = CommandSpec.create();
+abstract class OfflineCommand extends Subcommand implements Callable<Integer> {
 
     @Override
     public Integer call() {

@@ -18,10 +18,7 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 @Command(
         name = "push",
@@ -32,7 +29,7 @@ import picocli.CommandLine.Spec;
             "It needs no token. Exit 1: the page would show no host.",
             "Example: trimtab status-page push /var/www/status"
         })
-final class StatusPagePushCommand implements Callable<Integer> {
+final class StatusPagePushCommand extends Subcommand implements Callable<Integer> {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final String JSON_NAME = "status.json";
     private static final String BUCKET = "s3://";
@@ -46,15 +43,6 @@ final class StatusPagePushCommand implements Callable<Integer> {
 
     @Mixin
     Controllers controllers = new Controllers();
-
-    @Option(
-            names = {"-h", "--help"},
-            usageHelp = true,
-            description = "Show this help.")
-    boolean help;
-
-    @Spec
-    CommandSpec spec = CommandSpec.create();
 
     @Override
     public Integer call() {
@@ -114,7 +102,7 @@ final class StatusPagePushCommand implements Callable<Integer> {
     }
 
     private void print(String sentence) {
-        spec.commandLine().getOut().println(sentence);
+        command.commandLine().getOut().println(sentence);
     }
 
     /** The time of a status; empty for invalid content, so that a damaged file is replaced. */

@@ -9,9 +9,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 @Command(
         name = "enrol",
@@ -19,7 +17,7 @@ import picocli.CommandLine.Spec;
                 "Enrol this machine as a vantage: create its keys here and get its certificate from the controller that"
                         + " issued the token. It starts no agent.",
         footer = {"", "Example: trimtab vantage enrol --token FILE"})
-final class VantageEnrolCommand implements Callable<Integer> {
+final class VantageEnrolCommand extends Subcommand implements Callable<Integer> {
     @Option(
             names = "--token",
             required = true,
@@ -36,19 +34,10 @@ final class VantageEnrolCommand implements Callable<Integer> {
                             + " certificate is renewed.")
     Path folder = Path.of("vantage");
 
-    @Option(
-            names = {"-h", "--help"},
-            usageHelp = true,
-            description = "Show this help.")
-    boolean help;
-
-    @Spec
-    CommandSpec spec = CommandSpec.create();
-
     @Override
     public Integer call() {
         try (InputStream text = token.toString().equals("-") ? System.in : Files.newInputStream(token)) {
-            spec.commandLine().getOut().println(Enrolment.into(folder, text).text());
+            command.commandLine().getOut().println(Enrolment.into(folder, text).text());
             return ExitCode.OK.code();
         } catch (NoSuchFileException absent) {
             throw new CliFailure(ExitCode.USAGE, "--token: " + absent.getFile() + " does not exist");

@@ -1,5 +1,8 @@
 package dev.trimtab.cli.pki;
 
+import dev.trimtab.cli.CommandGroup;
+import dev.trimtab.cli.ExitCode;
+import dev.trimtab.cli.Subcommand;
 import dev.trimtab.cli.pki.PkiFolder.RefusedException;
 import dev.trimtab.dns.InternationalName;
 import dev.trimtab.http.KubernetesApi;
@@ -23,7 +26,6 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** A small CA for gateways and vantages, for installations without cert-manager. */
 @Command(
@@ -37,35 +39,12 @@ import picocli.CommandLine.Spec;
             PkiCommand.Kubernetes.class
         },
         footer = {"", "Example: trimtab pki init"})
-public final class PkiCommand implements Runnable {
-    private static final int OK = 0;
-    private static final int ERROR = 1;
-    private static final int CONFLICT = 5;
+public final class PkiCommand extends CommandGroup {
 
     private static final String WHO = "gateway/NAME or vantage/NAME, such as vantage/fra";
 
-    @Option(
-            names = {"-h", "--help"},
-            usageHelp = true,
-            description = "Show this help.")
-    boolean help;
-
-    @Spec
-    CommandSpec command = CommandSpec.create();
-
-    @Override
-    public void run() {
-        throw new ParameterException(
-                command.commandLine(), "missing subcommand: init, issue, rotate, revoke or kubernetes");
-    }
-
     /** Options of all subcommands. */
     static final class Where {
-        @Option(
-                names = {"-h", "--help"},
-                usageHelp = true,
-                description = "Show this help.")
-        boolean help;
 
         @Option(
                 names = "--dir",
@@ -89,13 +68,13 @@ public final class PkiCommand implements Runnable {
         PrintWriter err = command.commandLine().getErr();
         try {
             work.run();
-            return OK;
+            return ExitCode.OK.code();
         } catch (RefusedException refused) {
             err.println("trimtab: " + refused.getMessage());
-            return CONFLICT;
+            return ExitCode.CONFLICT.code();
         } catch (IOException failed) {
             err.println("trimtab: " + FailureText.of(failed));
-            return ERROR;
+            return ExitCode.ERROR.code();
         }
     }
 
@@ -129,7 +108,7 @@ public final class PkiCommand implements Runnable {
                 "The CA has an EC P-256 key and cannot sign another CA. Exit 5: a CA exists already.",
                 "Example: trimtab pki init --dir pki"
             })
-    static final class Init implements Callable<Integer> {
+    static final class Init extends Subcommand implements Callable<Integer> {
         @Mixin
         Where where = new Where();
 
@@ -142,9 +121,6 @@ public final class PkiCommand implements Runnable {
 
         @Option(names = "--days", defaultValue = "3650", description = "Days of validity (default 3650).")
         int days;
-
-        @Spec
-        CommandSpec command = CommandSpec.create();
 
         @Override
         public Integer call() {
@@ -168,7 +144,7 @@ public final class PkiCommand implements Runnable {
                         + "signing.pub. The file issued lists all certificates. Exit 5: the files exist already.",
                 "Example: trimtab pki issue vantage/fra"
             })
-    static final class Issue implements Callable<Integer> {
+    static final class Issue extends Subcommand implements Callable<Integer> {
         @Mixin
         Where where = new Where();
 
@@ -183,9 +159,6 @@ public final class PkiCommand implements Runnable {
 
         @Option(names = "--days", defaultValue = "90", description = "Days of validity (default 90).")
         int days;
-
-        @Spec
-        CommandSpec command = CommandSpec.create();
 
         @Override
         public Integer call() {
@@ -220,7 +193,7 @@ public final class PkiCommand implements Runnable {
                 "Exit 5: --end-overlap is refused, because a certificate of an old CA is still in use.",
                 "Example: trimtab pki rotate gateway/one"
             })
-    static final class Rotate implements Callable<Integer> {
+    static final class Rotate extends Subcommand implements Callable<Integer> {
         @Mixin
         Where where = new Where();
 
@@ -237,9 +210,6 @@ public final class PkiCommand implements Runnable {
                 names = "--end-overlap",
                 description = "For ca: trust only the newest CA, after all certificates have been renewed.")
         boolean endOverlap;
-
-        @Spec
-        CommandSpec command = CommandSpec.create();
 
         @Override
         public Integer call() {
@@ -279,15 +249,12 @@ public final class PkiCommand implements Runnable {
                 "It adds their serial numbers to the file revoked, for TRIMTAB_GATEWAY_REVOKED_FILE. Gateways then close and refuse their connections.",
                 "Example: trimtab pki revoke vantage/fra"
             })
-    static final class Revoke implements Callable<Integer> {
+    static final class Revoke extends Subcommand implements Callable<Integer> {
         @Mixin
         Where where = new Where();
 
         @Parameters(paramLabel = "WHO", description = WHO)
         String who = "";
-
-        @Spec
-        CommandSpec command = CommandSpec.create();
 
         @Override
         public Integer call() {
@@ -309,12 +276,7 @@ public final class PkiCommand implements Runnable {
             description =
                     "In a pod: create missing keys and certificates as secrets, and renew certificates. The Helm chart runs this.",
             footer = {"", "Example: trimtab pki kubernetes trimtab --keys"})
-    static final class Kubernetes implements Callable<Integer> {
-        @Option(
-                names = {"-h", "--help"},
-                usageHelp = true,
-                description = "Show this help.")
-        boolean help;
+    static final class Kubernetes extends Subcommand implements Callable<Integer> {
 
         @Parameters(paramLabel = "PREFIX", description = "The beginning of the secrets' names.")
         String prefix = "";
@@ -339,9 +301,6 @@ public final class PkiCommand implements Runnable {
                 paramLabel = "NAME",
                 description = "The same for another cluster, for two years (repeatable).")
         List<String> remote = new ArrayList<>();
-
-        @Spec
-        CommandSpec command = CommandSpec.create();
 
         @Override
         public Integer call() {
