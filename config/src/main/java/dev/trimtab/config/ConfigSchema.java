@@ -15,11 +15,14 @@ import dev.trimtab.config.SchemaNode.MapOf;
 import dev.trimtab.config.SchemaNode.Range;
 import dev.trimtab.config.SchemaNode.Section;
 import dev.trimtab.config.SchemaNode.Whole;
+import dev.trimtab.core.spec.CdnSpec;
 import dev.trimtab.core.spec.DetectSpec;
+import dev.trimtab.core.spec.PublishSpec;
 import dev.trimtab.core.spec.TargetSpec;
 import dev.trimtab.link.message.Assignments;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 
 /** The schema of the whole file: each key with its type, default and meaning. */
@@ -217,7 +220,7 @@ final class ConfigSchema {
             optional(
                     "sorryAfter",
                     TextFormats.DURATION,
-                    "2m",
+                    AmountParser.shown(CdnSpec.SORRY_AFTER),
                     "for kind static: how long all other targets must have failed before users get this page. They leave a"
                             + " target for it only while nine of ten requests fail there"),
             optional(
@@ -371,25 +374,25 @@ final class ConfigSchema {
                             optional(
                                     "acceptedBy",
                                     new Whole(1, LIST_MAX),
-                                    "1",
+                                    String.valueOf(PublishSpec.DEFAULT.acceptedBy()),
                                     "providers of a name that must have accepted a plan before a return continues; all,"
                                             + " where it has fewer"),
                             optional(
                                     "maxDivergence",
                                     TextFormats.duration("10s", "1h"),
-                                    "120s",
+                                    AmountParser.shown(PublishSpec.DEFAULT.divergenceMax()),
                                     "how long the providers of a name may have different plans before an alert is raised"),
                             optional(
                                     "drift",
                                     new Choice(List.of("correct", "report")),
-                                    "correct",
+                                    PublishSpec.DEFAULT.drift().name().toLowerCase(Locale.ROOT),
                                     "records that another writer changed are reported, and either corrected at once or left"
                                             + " until the next plan. Users who get an UNHEALTHY target or no answer"
                                             + " do not wait for it"),
                             optional(
                                             "testWriteEvery",
                                             TextFormats.duration("10s", "1h"),
-                                            "5m",
+                                            AmountParser.shown(PublishSpec.DEFAULT.testWriteEvery()),
                                             "between two test writes to a provider; at most 30s while they fail")
                                     .formerly("canaryEvery")),
                     "",

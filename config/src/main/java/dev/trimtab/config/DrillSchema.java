@@ -13,6 +13,7 @@ import dev.trimtab.config.SchemaNode.Range;
 import dev.trimtab.config.SchemaNode.Section;
 import dev.trimtab.config.SchemaNode.Whole;
 import dev.trimtab.core.spec.DrillTemplate;
+import dev.trimtab.core.spec.DrillTemplate.Objectives;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -51,13 +52,21 @@ final class DrillSchema {
     private static final Section OBJECTIVES = Section.of(
             optional("detect", TextFormats.DURATION, "", "from a simulated fault to the verdict"),
             optional("decide", TextFormats.DURATION, "", "from the verdict, or from the last step, to the plan"),
-            optional("apply", TextFormats.DURATION, "1m", "from the fault or the last step to the accepted write"),
+            optional(
+                    "apply",
+                    TextFormats.DURATION,
+                    AmountParser.shown(Objectives.USUAL_APPLY),
+                    "from the fault or the last step to the accepted write"),
             optional(
                     "propagated95",
                     TextFormats.DURATION,
-                    "5m",
+                    AmountParser.shown(Objectives.USUAL_PROPAGATE),
                     "from the decision of a drain until 95 % of the vantages' resolvers answer it"),
-            optional("restore", TextFormats.DURATION, "2h", "from the end of the hold to the original shares"));
+            optional(
+                    "restore",
+                    TextFormats.DURATION,
+                    AmountParser.shown(Objectives.USUAL_RESTORE),
+                    "from the end of the hold to the original shares"));
 
     private static final Section APPROVALS = Section.of(
             required(

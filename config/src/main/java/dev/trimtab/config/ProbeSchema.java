@@ -16,6 +16,7 @@ import dev.trimtab.config.SchemaNode.Section;
 import dev.trimtab.config.SchemaNode.Whole;
 import dev.trimtab.core.spec.FailureClass;
 import dev.trimtab.core.spec.ProbeKind;
+import dev.trimtab.core.spec.RequestSpec;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -67,7 +68,7 @@ final class ProbeSchema {
             optional(
                     "bodyLimit",
                     SIZE,
-                    "256KiB",
+                    RequestSpec.BODY_BYTES_DEFAULT / 1024 + "KiB",
                     "largest part of the body that is read, also after decompression; assertions see only this part. A probe fails above 256 KiB of headers, or if a connection delivers more than twice this limit plus 512 KiB"),
             optional(
                     "trust",

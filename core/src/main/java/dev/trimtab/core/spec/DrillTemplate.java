@@ -97,7 +97,13 @@ public record DrillTemplate(
             Optional<Duration> decide,
             Optional<Duration> apply,
             Optional<Duration> propagate,
-            Optional<Duration> restore) {}
+            Optional<Duration> restore) {
+        public static final Duration USUAL_APPLY = Duration.ofMinutes(1);
+        public static final Duration USUAL_PROPAGATE = Duration.ofMinutes(5);
+
+        /** Allows a return in steps of ten points, five minutes apart. */
+        public static final Duration USUAL_RESTORE = Duration.ofHours(2);
+    }
 
     /** @param within how long a run waits for them */
     public record Approvals(int required, Duration within) {

@@ -1,5 +1,6 @@
 package dev.trimtab.operations.drill;
 
+import dev.trimtab.core.spec.DrillTemplate.Objectives;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -20,9 +21,9 @@ public record DrillLimits(
         Optional<Duration> detected,
         Optional<Duration> decided,
         Optional<Guardrails> guardrails) {
-    /** Two hours for {@code restored} allow a return in steps of ten points, five minutes apart. */
+
     public static final DrillLimits USUAL =
-            new DrillLimits(Duration.ofMinutes(1), Duration.ofMinutes(5), Duration.ofHours(2));
+            new DrillLimits(Objectives.USUAL_APPLY, Objectives.USUAL_PROPAGATE, Objectives.USUAL_RESTORE);
 
     /**
      * Values above which a live drill stops.
