@@ -23,9 +23,10 @@ record AlertInput(
                         loop::view,
                         () -> store.drills().all(),
                         () -> Stream.concat(
-                                        journal.foreignWrites(clock.instant()).stream(), signIn.emergencies().stream())
+                                        journal.foreignWrites(clock.instant()).stream(),
+                                        signIn.emergency().uses().stream())
                                 .toList(),
-                        signIn::emergenciesHere,
+                        signIn.emergency()::usesHere,
                         store.notices()),
                 journal,
                 metrics::notified,

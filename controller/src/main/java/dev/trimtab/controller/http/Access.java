@@ -3,6 +3,7 @@ package dev.trimtab.controller.http;
 import dev.trimtab.controller.http.Caller.Permission;
 import dev.trimtab.controller.signin.Session;
 import dev.trimtab.controller.signin.SignIn;
+import dev.trimtab.controller.signin.SignInLinks;
 import dev.trimtab.core.port.StoreException;
 import dev.trimtab.operations.audit.AuditEntry;
 import io.vertx.core.http.HttpMethod;
@@ -211,9 +212,9 @@ final class Access {
     }
 
     /** The API token with this fingerprint, if it is valid now. */
-    Optional<SignIn.ApiToken> apiToken(String fingerprint) {
+    Optional<SignInLinks.ApiToken> apiToken(String fingerprint) {
         return owner(fingerprint)
-                .map(owner -> new SignIn.ApiToken(owner.caller().name(), owner.until()));
+                .map(owner -> new SignInLinks.ApiToken(owner.caller().name(), owner.until()));
     }
 
     private Optional<TokenList.Owner> owner(String fingerprint) {

@@ -94,7 +94,7 @@ public record ApiPorts(
         InstantSource clock) {
     /** Events that are problems for a while: foreign writes and emergency sign-ins. */
     List<Event> lastingEvents() {
-        return Stream.concat(journal.foreignWrites(clock.instant()).stream(), signIn.emergencies().stream())
+        return Stream.concat(journal.foreignWrites(clock.instant()).stream(), signIn.emergency().uses().stream())
                 .toList();
     }
 

@@ -163,7 +163,7 @@ public final class Metrics implements EventSink {
         Gauge.builder(
                         "trimtab.emergency.sign.ins",
                         signIn,
-                        watched -> watched.emergencies().size())
+                        watched -> watched.emergency().uses().size())
                 .strongReference(true)
                 .register(registry);
     }

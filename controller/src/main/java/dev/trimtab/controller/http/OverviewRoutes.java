@@ -149,7 +149,7 @@ final class OverviewRoutes {
                 store.up(),
                 ActiveProblems.stopped(round, now),
                 SharedResult.interventions(round),
-                ports.signIn().emergencies().size());
+                ports.signIn().emergency().uses().size());
         return surveys.of(round, basis, () -> survey(round, store, now));
     }
 

@@ -2,6 +2,8 @@ package dev.trimtab.controller.http;
 
 import dev.trimtab.controller.signin.Session;
 import dev.trimtab.controller.signin.SignIn;
+import dev.trimtab.controller.signin.SignInLinks;
+import dev.trimtab.controller.signin.SingleSignOn;
 import dev.trimtab.core.event.PrintableText;
 import dev.trimtab.result.ApiFailure;
 import dev.trimtab.result.Result;
@@ -29,18 +31,19 @@ final class SignInRoutes {
                 new ApiJson()
                         .putIfPresent(
                                 "singleSignOn",
-                                signIn.provider()
+                                signIn.singleSignOn()
+                                        .provider()
                                         .map(provider -> new JsonObject()
                                                 .put("provider", provider.host())
                                                 .put("reachable", provider.reachable())
                                                 .put("sentence", provider.sentence())))
-                        .put("emergency", signIn.hasEmergencyAccounts())
+                        .put("emergency", signIn.emergency().available())
                         .json());
     }
 
     void redirect(RoutingContext request) {
-        SignIn.Redirect redirect =
-                granted(signIn.redirect(ApiExchange.body(request).getString("redirectUri")));
+        SingleSignOn.Redirect redirect =
+                granted(signIn.singleSignOn().redirect(ApiExchange.body(request).getString("redirectUri")));
         ApiExchange.json(
                 request, 200, new JsonObject().put("url", redirect.url()).put("pending", redirect.pending()));
     }
@@ -49,11 +52,12 @@ final class SignInRoutes {
         JsonObject body = ApiExchange.body(request);
         Set<String> fields = new HashSet<>(body.fieldNames());
         if (fields.equals(Set.of("link"))) {
-            created(request, signIn.withLink(body.getString("link"), access::apiToken));
+            created(request, signIn.links().signIn(body.getString("link"), access::apiToken));
         } else if (fields.equals(Set.of("code", "state", "pending"))) {
             created(
                     request,
-                    signIn.withCode(body.getString("code"), body.getString("state"), body.getString("pending")));
+                    signIn.singleSignOn()
+                            .signIn(body.getString("code"), body.getString("state"), body.getString("pending")));
         } else if (fields.containsAll(Set.of("account", "password"))
                 && Set.of("account", "password", "reason", "oneTimeCode").containsAll(fields)) {
             emergency(request, body);
@@ -72,11 +76,12 @@ final class SignInRoutes {
         }
         created(
                 request,
-                signIn.withEmergencyAccount(
-                        body.getString("account"),
-                        body.getString("password"),
-                        body.getString("oneTimeCode", ""),
-                        reason));
+                signIn.emergency()
+                        .signIn(
+                                body.getString("account"),
+                                body.getString("password"),
+                                body.getString("oneTimeCode", ""),
+                                reason));
     }
 
     private void created(RoutingContext request, Result<Session> result) {
@@ -141,7 +146,7 @@ final class SignInRoutes {
                     ApiProblem.Code.FORBIDDEN,
                     "only an API token can create a link: a session must not prolong itself");
         }
-        SignIn.Link link = signIn.link(identity.caller().name(), identity.fingerprint());
+        SignInLinks.Link link = signIn.links().create(identity.caller().name(), identity.fingerprint());
         ApiExchange.json(
                 request,
                 201,

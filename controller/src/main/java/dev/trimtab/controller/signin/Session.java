@@ -20,6 +20,8 @@ public record Session(
         @JsonProperty("source") String source,
         @JsonProperty("groups") List<String> groups,
         @JsonProperty("until") long untilSeconds) {
+    static final int ID_BYTES = 12;
+
     /** How a person has signed in. */
     public enum Via {
         @JsonProperty("link")
@@ -38,6 +40,10 @@ public record Session(
         public String word() {
             return word;
         }
+    }
+
+    static Session begin(Via via, String name, String source, List<String> groups, Instant until) {
+        return new Session(Seal.random(ID_BYTES), via, name, source, groups, until.getEpochSecond());
     }
 
     public Instant until() {

@@ -339,17 +339,17 @@ class SignInIT extends AgainstRunningApi {
         Map<String, String> unused = link();
         String fromLink = signedIn(link()).path("token").asText();
         signedIn(emergency(PASSWORD, ""));
-        assertThat(api.signIn.emergencies()).hasSize(1);
+        assertThat(api.signIn.emergency().uses()).hasSize(1);
 
         pass(Duration.ofDays(-365));
-        assertThat(api.signIn.emergencies()).isEmpty();
+        assertThat(api.signIn.emergency().uses()).isEmpty();
         assertThat(get("/v1/session").statusCode()).isEqualTo(401);
         assertThat(api.signIn.session(fromLink)).isEmpty();
         assertRefused(unused, "clock is ahead");
 
         pass(Duration.ofDays(365).minusMinutes(5));
         assertThat(get("/v1/session").statusCode()).as("a small difference").isEqualTo(200);
-        assertThat(api.signIn.emergencies()).hasSize(1);
+        assertThat(api.signIn.emergency().uses()).hasSize(1);
     }
 
     @Test
