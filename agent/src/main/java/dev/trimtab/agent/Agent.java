@@ -15,9 +15,9 @@ import dev.trimtab.core.observe.Report;
 import dev.trimtab.core.spec.NameSpec.RecordType;
 import dev.trimtab.link.message.Assignment;
 import dev.trimtab.link.message.Check;
-import dev.trimtab.link.message.FailureHint;
 import dev.trimtab.link.message.ProbeEvidence;
 import dev.trimtab.link.message.ProbeRequest;
+import dev.trimtab.link.message.Suspicion;
 import dev.trimtab.link.message.VantageLink;
 import java.time.Duration;
 import java.time.Instant;
@@ -43,7 +43,7 @@ public final class Agent implements AutoCloseable {
     static final Duration CONFIRMED_WITHIN = Duration.ofMillis(100);
 
     /** Enough for 1 000 targets with an interval of 10 s that all hang for 5 s. */
-    static final int LOOKING_MAX = 512;
+    static final int RUNNING_PROBES_MAX = 512;
 
     /** Evidence waiting to be sent. Evidence beyond this limit is dropped. */
     private static final int EVIDENCE_WAITING_MAX = EvidenceGate.BURST;
@@ -67,13 +67,13 @@ public final class Agent implements AutoCloseable {
     private final Prober prober;
     private final Instant started;
     private final long startedNanos = System.nanoTime();
-    private final ProbeScheduler pacer = new ProbeScheduler(LOOKING_MAX);
+    private final ProbeScheduler scheduler = new ProbeScheduler(RUNNING_PROBES_MAX);
     private final CurrentView view;
     private final ControlGroup control = new ControlGroup();
     private final ScheduledThreadPoolExecutor pacing = Timers.one("scheduler");
     private final ThreadPoolExecutor showing = Timers.bounded("evidence", EVIDENCE_WAITING_MAX);
     private final ReportSender reporting;
-    private final FailureHintSender suspecting;
+    private final SuspicionSender suspecting;
     private final EvidenceGate evidence;
     private final ResolverWatch resolver;
 
@@ -114,14 +114,14 @@ public final class Agent implements AutoCloseable {
         this.view = new CurrentView(vantage, started.toEpochMilli());
         this.evidence = new EvidenceGate(started);
         this.reporting = new ReportSender(link, this::report, this::now);
-        this.suspecting = new FailureHintSender(vantage, link);
+        this.suspecting = new SuspicionSender(vantage, link);
     }
 
     /** Subscribes to the link, starts probing and reporting. */
     public void start() {
         link.onAssignment(this::assigned);
-        link.onSuspicion(this::hintReceived);
-        link.onLookRequest(this::probeRequested);
+        link.onSuspicion(this::suspicionReceived);
+        link.onProbeRequest(this::probeRequested);
         pacing.scheduleWithFixedDelay(
                 this::control, CONTROL_EVERY.toMillis(), CONTROL_EVERY.toMillis(), TimeUnit.MILLISECONDS);
         reporting.start();
@@ -197,7 +197,7 @@ public final class Agent implements AutoCloseable {
                 view.assign(newest);
                 resolver.assign(newest);
                 evidence.assign(newest);
-                pacer.assign(newest, now());
+                scheduler.assign(newest, now());
             }
         }
         control();
@@ -269,12 +269,12 @@ public final class Agent implements AutoCloseable {
         return step;
     }
 
-    private void hintReceived(FailureHint suspicion) {
+    private void suspicionReceived(Suspicion suspicion) {
         if (suspicion.by().equals(vantage)) {
             return;
         }
         synchronized (this) {
-            pacer.hintReceived(suspicion.target(), now());
+            scheduler.suspicionReceived(suspicion.target(), now());
         }
         pace();
     }
@@ -284,7 +284,7 @@ public final class Agent implements AutoCloseable {
             if (newest != null) {
                 evidence.probeRequested(request.target(), newest);
             }
-            pacer.hintReceived(request.target(), now());
+            scheduler.suspicionReceived(request.target(), now());
         }
         pace();
     }
@@ -294,16 +294,17 @@ public final class Agent implements AutoCloseable {
         List<ProbeScheduler.Order> orders;
         synchronized (this) {
             Instant now = now();
-            orders = pacer.due(now);
+            orders = scheduler.due(now);
             if (wake != null) {
                 wake.cancel(false);
             }
-            wake = pacer.nextDue()
+            wake = scheduler
+                    .nextDue()
                     .map(at -> Timers.after(pacing, Duration.between(now, at), this::pace))
                     .orElse(null);
         }
         for (ProbeScheduler.Order order : orders) {
-            if (order.lateInterval() && order.check().kind().sendsFailureHint()) {
+            if (order.lateInterval() && order.check().kind().sendsSuspicion()) {
                 suspectLate(order.check());
             }
             prober.probe(order.check(), order.turn()).whenComplete((probed, bug) -> {
@@ -332,7 +333,7 @@ public final class Agent implements AutoCloseable {
                 view.hold();
             }
             CurrentView.Effect effect = view.add(order.check(), result, now).orElse(CurrentView.Effect.NONE);
-            pacer.finished(result, effect.failedProbes(), now);
+            scheduler.finished(result, effect.failedProbes(), now);
             novelty = effect.novelty();
             if (novelty != Novelty.NOTHING) {
                 boolean confirmed = novelty != Novelty.FIRST_FAILURE
@@ -355,7 +356,7 @@ public final class Agent implements AutoCloseable {
         if (novelty == Novelty.FIRST_FAILURE
                 && !known
                 && result.turn() == ProbeResult.Turn.INTERVAL
-                && order.check().kind().sendsFailureHint()) {
+                && order.check().kind().sendsSuspicion()) {
             suspecting.send(order.check(), now());
         }
         shown.ifPresent(what -> showing.execute(() -> link.show(what)));

@@ -15,8 +15,8 @@ import dev.trimtab.core.spec.FailureClass;
 import dev.trimtab.core.spec.ProbeKind;
 import dev.trimtab.link.message.Assignment;
 import dev.trimtab.link.message.Check;
-import dev.trimtab.link.message.FailureHint;
 import dev.trimtab.link.message.ProbeRequest;
+import dev.trimtab.link.message.Suspicion;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -47,7 +47,7 @@ class AgentTest {
             await().atMost(Duration.ofSeconds(30)).until(() -> link.last() instanceof Outcome.Fail);
             await().atMost(Duration.ofSeconds(30)).until(() -> !link.suspicions.isEmpty());
             assertThat(link.suspicions)
-                    .containsOnly(new FailureHint(FRA, Checks.id("a").target()));
+                    .containsOnly(new Suspicion(FRA, Checks.id("a").target()));
             await().atMost(Duration.ofSeconds(30))
                     .until(() -> link.reports
                                     .getLast()
@@ -104,7 +104,7 @@ class AgentTest {
     }
 
     @Test
-    void a_probe_that_hangs_sends_one_failure_hint_before_its_timeout() {
+    void a_probe_that_hangs_sends_one_suspicion_before_its_timeout() {
         HangingProber hanging = new HangingProber();
         try (Agent agent = new Agent(FRA, link, hanging, Instant.now())) {
             agent.start();
@@ -153,7 +153,7 @@ class AgentTest {
     }
 
     @Test
-    void a_failing_vendor_status_page_sends_no_failure_hint() {
+    void a_failing_vendor_status_page_sends_no_suspicion() {
         try (Agent agent = new Agent(FRA, link, new FixedProber(), Instant.now())) {
             agent.start();
             seen = new Outcome.Fail(FailureClass.CONTENT);

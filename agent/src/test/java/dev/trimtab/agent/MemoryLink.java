@@ -2,9 +2,9 @@ package dev.trimtab.agent;
 
 import dev.trimtab.core.observe.Report;
 import dev.trimtab.link.message.Assignment;
-import dev.trimtab.link.message.FailureHint;
 import dev.trimtab.link.message.ProbeEvidence;
 import dev.trimtab.link.message.ProbeRequest;
+import dev.trimtab.link.message.Suspicion;
 import dev.trimtab.link.message.VantageLink;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -13,7 +13,7 @@ import java.util.function.Consumer;
 /** A link that stores everything that is sent. */
 final class MemoryLink implements VantageLink {
     final List<Report> reports = new CopyOnWriteArrayList<>();
-    final List<FailureHint> suspicions = new CopyOnWriteArrayList<>();
+    final List<Suspicion> suspicions = new CopyOnWriteArrayList<>();
     final List<Consumer<Assignment>> listeners = new CopyOnWriteArrayList<>();
     final List<ProbeEvidence> shown = new CopyOnWriteArrayList<>();
     final List<Consumer<ProbeRequest>> requests = new CopyOnWriteArrayList<>();
@@ -54,12 +54,12 @@ final class MemoryLink implements VantageLink {
     }
 
     @Override
-    public void suspect(FailureHint suspicion) {
+    public void suspect(Suspicion suspicion) {
         suspicions.add(suspicion);
     }
 
     @Override
-    public void onSuspicion(Consumer<FailureHint> listener) {}
+    public void onSuspicion(Consumer<Suspicion> listener) {}
 
     @Override
     public void show(ProbeEvidence evidence) {
@@ -67,7 +67,7 @@ final class MemoryLink implements VantageLink {
     }
 
     @Override
-    public void onLookRequest(Consumer<ProbeRequest> listener) {
+    public void onProbeRequest(Consumer<ProbeRequest> listener) {
         requests.add(listener);
     }
 

@@ -16,9 +16,9 @@ import picocli.CommandLine.Parameters;
         name = "start",
         description = {
             "Start a drill for one CDN. The kinds, with the least risk first:",
-            "tabletop: replay a known incident on a copy of the engine.",
+            "tabletop: replay a known incident on a copy of the control loop.",
             "access: time how long the person on call needs to try a drain.",
-            "shadow: simulate a fault on a copy of the engine.",
+            "shadow: simulate a fault on a copy of the control loop.",
             "canary-record: move a test record at every provider.",
             "standby-warm: send 1 to 5 per cent of the users to the CDN.",
             "live-drain: move the users of one name off the CDN, and back.",
@@ -28,7 +28,7 @@ import picocli.CommandLine.Parameters;
         footer = {
             "",
             "A ramp has five steps. Each moves a fifth of the users, or with full-failover a fifth of the names. Users return only while the signals of the CDN are known and show few errors.",
-            "A simulation ends as inconclusive after 25 seconds. A tabletop drill plays at most 24 hours. Its times count from when half of the probes fail, or from the first errors if the engine reacts earlier.",
+            "A simulation ends as inconclusive after 25 seconds. A tabletop drill plays at most 24 hours. Its times count from when half of the probes fail, or from the first errors if the control loop reacts earlier.",
             "canary-record fails if a provider refuses, its name servers do not follow within 2 minutes, a hold record stops writes, or the test name has other records. A freeze or a real failure ends it as inconclusive. It does not start for an observed name.",
             "Exit 5: the drill may not start. 8: it failed.",
             "Example: trimtab drill start shadow edge-a --name www.example.com \\",

@@ -10,9 +10,9 @@ import picocli.CommandLine.Command;
 
 @Command(
         name = "test",
-        description = "Send a test notification to every service that the controller notifies, and print their answers."
+        description = "Send a test notification to every receiver, and print their answers."
                 + " It wakes the same people as an outage.",
-        footer = {"", "Exit 1: a service did not accept it.", "", "Example: trimtab notify test --dry-run"})
+        footer = {"", "Exit 1: a receiver did not accept it.", "", "Example: trimtab notify test --dry-run"})
 final class NotifyTestCommand extends ChangeCommand {
     @Override
     ExitCode run(Client client, Output output) {

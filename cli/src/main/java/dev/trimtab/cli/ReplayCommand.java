@@ -33,7 +33,7 @@ import picocli.CommandLine.Parameters;
                         + " path or the id of a script of the library (--list).",
         footer = {
             "",
-            "With --config, the script still decides where the agents are and how often they probe. With --cast, your CDNs bring their kind, capacity, cache hit ratios and weights; the weights are scaled to the total of their roles. A safety rule about a CDN applies to its role. Standard error names rules that cannot be applied.",
+            "With --config, the script still decides where the vantages are and how often their agents probe. With --cast, your CDNs bring their kind, capacity, cache hit ratios and weights; the weights are scaled to the total of their roles. A safety rule about a CDN applies to its role. Standard error names rules that cannot be applied.",
             "A measured curve of resolvers replaces the estimate of the script, so slower resolvers can make expectations fail. Resolvers that had not followed at its end never follow.",
             "Example: trimtab replay cloudflare-2025-11-18"
         })

@@ -83,7 +83,7 @@ final class SelfTestCommand extends ApiCommand {
             message("passed: a controller is the leader, and at least one target works");
             message("warning: the health of " + unknown.getFirst()
                     + (unknown.size() == 1 ? "" : " and " + (unknown.size() - 1) + " more")
-                    + " is unknown; `trimtab health NAME` shows what each agent sees");
+                    + " is unknown; `trimtab health NAME` shows what each vantage sees");
         }
         if (question.isPresent() && !answered(client, question.get(), overview, end)) {
             return ExitCode.ERROR;

@@ -14,7 +14,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "enrol",
         description =
-                "Enrol this machine as a vantage: create its keys here and get its certificate from the controller that"
+                "Let this machine join as a vantage: create its keys here and get its certificate from the controller that"
                         + " issued the token. It starts no agent.",
         footer = {"", "Example: trimtab vantage enrol --token FILE"})
 final class VantageEnrolCommand extends Subcommand implements Callable<Integer> {
@@ -30,7 +30,7 @@ final class VantageEnrolCommand extends Subcommand implements Callable<Integer> 
             paramLabel = "FOLDER",
             defaultValue = "vantage",
             description =
-                    "Folder for keys, certificates and agent.env (default vantage). If it belongs to an enrolled vantage, its"
+                    "Folder for keys, certificates and agent.env (default vantage). If it belongs to a vantage that has joined, its"
                             + " certificate is renewed.")
     Path folder = Path.of("vantage");
 

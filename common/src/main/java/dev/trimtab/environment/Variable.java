@@ -40,7 +40,7 @@ public enum Variable {
             "file",
             "**required**",
             "/etc/trimtab/token",
-            "the API's bearer token, at least 16 characters; its name in the audit is `api-token`"),
+            "the API's bearer token, at least 16 characters; its name in the audit log is `api-token`"),
     API_TOKEN_ROLES(
             Of.CONTROLLER, "list of roles", "operator", "operator,config-admin", "the [roles](api.md) of that token"),
     API_TOKENS_FILE(Of.CONTROLLER, "file", "", "/etc/trimtab/tokens", "further tokens, each with its role"),
@@ -79,7 +79,7 @@ public enum Variable {
             "text",
             "preferred_username",
             "email",
-            "the claim with the name for the audit; people must not be able to change it"),
+            "the claim with the name for the audit log; people must not be able to change it"),
     OIDC_SCOPES(Of.CONTROLLER, "list of scopes", "profile", "email,groups", "requested in addition to `openid`"),
     OIDC_CA_FILE(
             Of.CONTROLLER,
@@ -173,7 +173,12 @@ public enum Variable {
             "",
             "/etc/trimtab/revoked",
             "serial numbers of refused certificates, one hexadecimal number a line; `#` starts a comment. After an error in the file, earlier revocations stay"),
-    ISSUER_CERT_FILE(Of.CONTROLLER, "file", "", "/etc/trimtab/issuer.crt", "the CA that signs for agents that enrol"),
+    ISSUER_CERT_FILE(
+            Of.CONTROLLER,
+            "file",
+            "",
+            "/etc/trimtab/issuer.crt",
+            "the CA that signs for agents that join with a token"),
     ISSUER_KEY_FILE(
             Of.CONTROLLER,
             "file",

@@ -11,9 +11,9 @@ import dev.trimtab.controller.cluster.ClusterFeed;
 import dev.trimtab.controller.cluster.ClusterMac;
 import dev.trimtab.controller.cluster.ClusterMember;
 import dev.trimtab.controller.cluster.EvidenceStore;
-import dev.trimtab.controller.cluster.FailureHintRelay;
 import dev.trimtab.controller.cluster.PeerControllers;
 import dev.trimtab.controller.cluster.Refusals;
+import dev.trimtab.controller.cluster.SuspicionRelay;
 import dev.trimtab.controller.cluster.VantageAddresses;
 import dev.trimtab.controller.cluster.VantageInlet;
 import dev.trimtab.controller.enrol.Enrolling;
@@ -174,7 +174,7 @@ final class Controller implements AutoCloseable {
         ClusterFeed feed = closing(
                 new ClusterFeed(member, assignments, refusals, clock, watcher(wakeup, tap, providers.clocks())));
         assignments.connect(feed::lastReportTimes);
-        FailureHintRelay relay = closing(new FailureHintRelay(member, linkKey, clock));
+        SuspicionRelay relay = closing(new SuspicionRelay(member, linkKey, clock));
         EvidenceStore evidence = closing(new EvidenceStore(member, refusals, clock));
         metrics.watch(evidence::samples);
 

@@ -171,11 +171,10 @@ record Environment(
         SignInSettings signIn = SignInSettings.read(variables, ApiSettings.ROLES, problems);
         Optional<Predicate<HostName>> publicHosts = publicHosts(variables, problems);
         Optional<TlsFiles.Settings> issuer =
-                pair(variables, "TRIMTAB_ISSUER", "vantages can enrol only if both are set", problems);
+                pair(variables, "TRIMTAB_ISSUER", "agents can join with a token only if both are set", problems);
         if (issuer.isPresent() && variables.getOrDefault("TRIMTAB_GATEWAY", "").isBlank()) {
-            problems.add(
-                    "TRIMTAB_ISSUER_CERT_FILE is set and TRIMTAB_GATEWAY is not: vantages that enrol connect through"
-                            + " the gateway");
+            problems.add("TRIMTAB_ISSUER_CERT_FILE is set and TRIMTAB_GATEWAY is not: agents that join connect through"
+                    + " the gateway");
         }
         if (problems.isEmpty() && !Files.isDirectory(state)) {
             problems.add("TRIMTAB_STATE: " + state + " is not a folder: create it, writable for this user");

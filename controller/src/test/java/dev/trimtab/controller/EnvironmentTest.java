@@ -76,6 +76,6 @@ class EnvironmentTest {
 
         assertThat(problems())
                 .containsExactly("TRIMTAB_ISSUER_CERT_FILE is set and TRIMTAB_GATEWAY is not:"
-                        + " vantages that enrol connect through the gateway");
+                        + " agents that join connect through the gateway");
     }
 }

@@ -143,7 +143,7 @@ final class VirtualInstallation {
     private final class Vantage {
         private final VantageId id;
         private final SimAgent agent;
-        private final ProbeScheduler pacer = new ProbeScheduler(512);
+        private final ProbeScheduler scheduler = new ProbeScheduler(512);
         private Instant arrives = START;
         /** Only the latest scheduled wake-up is valid. */
         private long alarm;
@@ -151,7 +151,7 @@ final class VirtualInstallation {
         Vantage(VantageId id, Assignment assignment) {
             this.id = id;
             this.agent = new SimAgent(id, 1);
-            pacer.assign(assignment, now);
+            scheduler.assign(assignment, now);
             pace();
             reports();
         }
@@ -161,9 +161,10 @@ final class VirtualInstallation {
         }
 
         private void pace() {
-            pacer.due(now).forEach(this::probe);
+            scheduler.due(now).forEach(this::probe);
             long mine = ++alarm;
-            pacer.nextDue()
+            scheduler
+                    .nextDue()
                     .ifPresent(at -> after(Duration.between(now, at), () -> {
                         if (mine == alarm && !lost()) {
                             pace();
@@ -196,7 +197,7 @@ final class VirtualInstallation {
             CheckTally before = agent.tally(result.check());
             CheckTally tally = agent.add(result);
             agent.ended(now);
-            pacer.finished(result, tally.failedProbes(), now);
+            scheduler.finished(result, tally.failedProbes(), now);
             boolean first = tally.failedProbes() == 1;
             if (first && result.turn() == ProbeResult.Turn.INTERVAL) {
                 suspects(order.check());
@@ -216,11 +217,11 @@ final class VirtualInstallation {
                     Duration.ofMillis(10 + random.nextInt(10)),
                     () -> vantages.values().stream()
                             .filter(other -> other != this)
-                            .forEach(other -> other.hintReceived(check)));
+                            .forEach(other -> other.suspicionReceived(check)));
         }
 
-        private void hintReceived(Check check) {
-            pacer.hintReceived(check.id().target(), now);
+        private void suspicionReceived(Check check) {
+            scheduler.suspicionReceived(check.id().target(), now);
             pace();
         }
 

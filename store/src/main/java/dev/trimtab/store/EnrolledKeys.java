@@ -134,7 +134,7 @@ public final class EnrolledKeys {
         stored.stream()
                 .filter(row -> !row.intact())
                 .forEach(row -> LOG.warn(
-                        "{} is damaged: the key of vantage {} cannot be used. Let it enrol again",
+                        "{} is damaged: the key of vantage {} cannot be used. Let its agent join again",
                         where,
                         PrintableText.line(row.vantage())));
         listener.run();

@@ -14,9 +14,9 @@ import com.hazelcast.topic.ITopic;
 import dev.trimtab.core.name.VantageId;
 import dev.trimtab.core.observe.Report;
 import dev.trimtab.link.message.Assignment;
-import dev.trimtab.link.message.FailureHint;
 import dev.trimtab.link.message.ProbeEvidence;
 import dev.trimtab.link.message.ProbeRequest;
+import dev.trimtab.link.message.Suspicion;
 import dev.trimtab.link.message.VantageLink;
 import java.net.InetSocketAddress;
 import java.security.PrivateKey;
@@ -44,7 +44,7 @@ public final class DirectLink implements VantageLink {
      *
      * @param members addresses of controllers; one reachable member is enough
      * @param key the vantage's own Ed25519 key
-     * @param controllerKey key that verifies assignments and failure hints
+     * @param controllerKey key that verifies assignments and suspicions
      */
     public record Settings(
             VantageId vantage,
@@ -132,7 +132,7 @@ public final class DirectLink implements VantageLink {
     }
 
     @Override
-    public void suspect(FailureHint suspicion) {
+    public void suspect(Suspicion suspicion) {
         ITopic<byte[]> topic = suspicionsIn;
         if (topic == null) {
             return;
@@ -141,12 +141,12 @@ public final class DirectLink implements VantageLink {
             topic.publishAsync(sealing.suspicion(suspicion));
         } catch (HazelcastException | IllegalStateException notArrived) {
             // The other vantages notice the failure with their next regular probe.
-            LOG.debug("failure hint for {} was not sent: {}", suspicion.target(), notArrived.toString());
+            LOG.debug("suspicion for {} was not sent: {}", suspicion.target(), notArrived.toString());
         }
     }
 
     @Override
-    public void onSuspicion(Consumer<FailureHint> listener) {
+    public void onSuspicion(Consumer<Suspicion> listener) {
         inbox.onSuspicion(listener);
     }
 
@@ -165,8 +165,8 @@ public final class DirectLink implements VantageLink {
     }
 
     @Override
-    public void onLookRequest(Consumer<ProbeRequest> listener) {
-        inbox.onLookRequest(listener);
+    public void onProbeRequest(Consumer<ProbeRequest> listener) {
+        inbox.onProbeRequest(listener);
     }
 
     @Override

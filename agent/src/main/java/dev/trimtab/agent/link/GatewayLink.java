@@ -6,12 +6,12 @@ import dev.trimtab.core.observe.Report;
 import dev.trimtab.http.Proxies;
 import dev.trimtab.link.TlsFiles;
 import dev.trimtab.link.message.Assignment;
-import dev.trimtab.link.message.FailureHint;
 import dev.trimtab.link.message.LinkCodec;
 import dev.trimtab.link.message.LinkMessage;
 import dev.trimtab.link.message.ProbeEvidence;
 import dev.trimtab.link.message.ProbeRequest;
 import dev.trimtab.link.message.SignedMessage;
+import dev.trimtab.link.message.Suspicion;
 import dev.trimtab.link.message.VantageLink;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
@@ -56,7 +56,7 @@ public final class GatewayLink implements VantageLink {
      * @param proxies those of the environment
      * @param tls the client certificate identifies the vantage
      * @param key the vantage's own Ed25519 key
-     * @param controllerKey key that verifies assignments and failure hints
+     * @param controllerKey key that verifies assignments and suspicions
      */
     public record Settings(
             VantageId vantage,
@@ -159,7 +159,7 @@ public final class GatewayLink implements VantageLink {
     }
 
     @Override
-    public void suspect(FailureHint suspicion) {
+    public void suspect(Suspicion suspicion) {
         GatewayConnection connection = current;
         if (connection != null) {
             connection.send(sealing.suspicion(suspicion));
@@ -167,7 +167,7 @@ public final class GatewayLink implements VantageLink {
     }
 
     @Override
-    public void onSuspicion(Consumer<FailureHint> listener) {
+    public void onSuspicion(Consumer<Suspicion> listener) {
         inbox.onSuspicion(listener);
     }
 
@@ -180,8 +180,8 @@ public final class GatewayLink implements VantageLink {
     }
 
     @Override
-    public void onLookRequest(Consumer<ProbeRequest> listener) {
-        inbox.onLookRequest(listener);
+    public void onProbeRequest(Consumer<ProbeRequest> listener) {
+        inbox.onProbeRequest(listener);
     }
 
     @Override
@@ -391,7 +391,7 @@ public final class GatewayLink implements VantageLink {
                     SignedMessage.kind(carried.sealed()).ifPresent(kind -> {
                         switch (kind) {
                             case ASSIGNMENT -> inbox.later(() -> inbox.assigned(carried.sealed()));
-                            case RELAYED_SUSPICION, LOOK_REQUEST -> inbox.later(() -> inbox.receive(carried.sealed()));
+                            case RELAYED_SUSPICION, PROBE_REQUEST -> inbox.later(() -> inbox.receive(carried.sealed()));
                             case REPORT, SUSPICION, EVIDENCE -> LOG.debug("{} sent a {}", connection.where(), kind);
                         }
                     });

@@ -4,9 +4,9 @@ import dev.trimtab.core.name.VantageId;
 import dev.trimtab.link.message.Assignment;
 import dev.trimtab.link.message.AssignmentCodec;
 import dev.trimtab.link.message.Decoding;
-import dev.trimtab.link.message.FailureHint;
 import dev.trimtab.link.message.ProbeRequest;
 import dev.trimtab.link.message.SignedMessage;
+import dev.trimtab.link.message.Suspicion;
 import java.security.PublicKey;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -40,7 +40,7 @@ final class Inbox implements AutoCloseable {
     private final ScheduledThreadPoolExecutor thread = new ScheduledThreadPoolExecutor(
             1, Thread.ofPlatform().name("link").daemon().factory());
     private final List<Consumer<Assignment>> assignmentListeners = new CopyOnWriteArrayList<>();
-    private final List<Consumer<FailureHint>> suspicionListeners = new CopyOnWriteArrayList<>();
+    private final List<Consumer<Suspicion>> suspicionListeners = new CopyOnWriteArrayList<>();
     private final List<Consumer<ProbeRequest>> requestListeners = new CopyOnWriteArrayList<>();
     private final Deque<Assignment> assignments = new ArrayDeque<>();
     // Used only on the link's own thread.
@@ -58,11 +58,11 @@ final class Inbox implements AutoCloseable {
         });
     }
 
-    void onSuspicion(Consumer<FailureHint> listener) {
+    void onSuspicion(Consumer<Suspicion> listener) {
         suspicionListeners.add(listener);
     }
 
-    void onLookRequest(Consumer<ProbeRequest> listener) {
+    void onProbeRequest(Consumer<ProbeRequest> listener) {
         requestListeners.add(listener);
     }
 
@@ -89,19 +89,19 @@ final class Inbox implements AutoCloseable {
     }
 
     /**
-     * Processes a signed message that should contain another vantage's failure hint or a probe request. Call it on the
+     * Processes a signed message that should contain another vantage's suspicion or a probe request. Call it on the
      * link's thread.
      */
     void receive(byte[] sealed) {
-        if (SignedMessage.kind(sealed).equals(Optional.of(SignedMessage.Kind.LOOK_REQUEST))) {
+        if (SignedMessage.kind(sealed).equals(Optional.of(SignedMessage.Kind.PROBE_REQUEST))) {
             probeRequested(sealed);
         } else {
-            hintReceived(sealed);
+            suspicionReceived(sealed);
         }
     }
 
     private void probeRequested(byte[] sealed) {
-        if (SignedMessage.open(controllerKey, SignedMessage.Kind.LOOK_REQUEST, sealed)
+        if (SignedMessage.open(controllerKey, SignedMessage.Kind.PROBE_REQUEST, sealed)
                 instanceof Decoding.Decoded<SignedMessage.Opened> opened) {
             ProbeRequest.of(opened.value().payload())
                     .ifPresent(request -> requestListeners.forEach(listener -> listener.accept(request)));
@@ -110,14 +110,14 @@ final class Inbox implements AutoCloseable {
         }
     }
 
-    private void hintReceived(byte[] sealed) {
+    private void suspicionReceived(byte[] sealed) {
         if (SignedMessage.open(controllerKey, SignedMessage.Kind.RELAYED_SUSPICION, sealed)
                 instanceof Decoding.Decoded<SignedMessage.Opened> opened) {
-            FailureHint.of(opened.value().payload())
+            Suspicion.of(opened.value().payload())
                     .filter(suspicion -> !suspicion.by().equals(vantage))
                     .ifPresent(suspicion -> suspicionListeners.forEach(listener -> listener.accept(suspicion)));
         } else {
-            LOG.debug("ignored a failure hint without the controller's signature");
+            LOG.debug("ignored a suspicion without the controller's signature");
         }
     }
 

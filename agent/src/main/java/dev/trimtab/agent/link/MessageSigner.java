@@ -4,10 +4,10 @@ import dev.trimtab.core.name.VantageId;
 import dev.trimtab.core.observe.Report;
 import dev.trimtab.link.message.Assignment;
 import dev.trimtab.link.message.EvidenceCodec;
-import dev.trimtab.link.message.FailureHint;
 import dev.trimtab.link.message.ProbeEvidence;
 import dev.trimtab.link.message.ReportCodec;
 import dev.trimtab.link.message.SignedMessage;
+import dev.trimtab.link.message.Suspicion;
 import java.security.PrivateKey;
 import java.time.InstantSource;
 
@@ -22,7 +22,7 @@ record MessageSigner(VantageId vantage, PrivateKey key, InstantSource clock) {
         return sealed(SignedMessage.Kind.REPORT, ReportCodec.encode(report, assignment));
     }
 
-    byte[] suspicion(FailureHint suspicion) {
+    byte[] suspicion(Suspicion suspicion) {
         return sealed(SignedMessage.Kind.SUSPICION, suspicion.bytes());
     }
 

@@ -43,7 +43,7 @@ final class DnsProber implements Prober {
     static final int PORT = 53;
 
     /** Concurrent DNS probes: as many as an agent ever runs, for the case that no server answers. */
-    private static final int LOOKS_MAX = 512;
+    private static final int PROBES_MAX = 512;
 
     /** A longer CNAME chain is treated as a loop. */
     private static final int HOPS_MAX = 8;
@@ -53,7 +53,7 @@ final class DnsProber implements Prober {
     private final AssertionJudge judge = new AssertionJudge();
     private final ExecutorService threads = Executors.newThreadPerTaskExecutor(
             Thread.ofVirtual().name("dns-", 0).factory());
-    private final Semaphore room = new Semaphore(LOOKS_MAX);
+    private final Semaphore room = new Semaphore(PROBES_MAX);
     private final Delegations delegations;
     private final Supplier<List<InetSocketAddress>> machines;
 
@@ -80,7 +80,8 @@ final class DnsProber implements Prober {
             result.complete(withEvidence(
                     check,
                     turn,
-                    new DnsResult(new Outcome.Blind(), "more than " + LOOKS_MAX + " DNS probes are running", List.of()),
+                    new DnsResult(
+                            new Outcome.Blind(), "more than " + PROBES_MAX + " DNS probes are running", List.of()),
                     0));
             return result;
         }

@@ -49,7 +49,7 @@ public final class HttpProber implements Prober {
      * Concurrent probes per loop; most of them wait for the network. Enough for all probes of an agent and its control
      * group.
      */
-    static final int LOOKS_PER_LOOP_MAX = 320;
+    static final int PROBES_PER_LOOP_MAX = 320;
 
     /** Matching expressions against a longer body takes milliseconds, which would delay other probes on the loop. */
     private static final int JUDGED_ON_LOOP_BYTES_MAX = 8 * 1024;
@@ -112,8 +112,8 @@ public final class HttpProber implements Prober {
     public CompletableFuture<ProbeResultWithEvidence> probe(Check check, ProbeResult.Turn turn) {
         RunningProbe probe = new RunningProbe(check, turn, monitorFor(check), bodies, clock);
         EventLoopMonitor monitor = probe.monitor();
-        if (!monitor.enter(LOOKS_PER_LOOP_MAX)) {
-            probe.finish(new Outcome.Blind(), "more than " + LOOPS * LOOKS_PER_LOOP_MAX + " probes are running");
+        if (!monitor.enter(PROBES_PER_LOOP_MAX)) {
+            probe.finish(new Outcome.Blind(), "more than " + LOOPS * PROBES_PER_LOOP_MAX + " probes are running");
             return probe.result();
         }
         probe.result().whenComplete((ended, bug) -> {

@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * <ul>
  * <li>A check is probed once per interval, at its {@link ProbePhase phase}, and twice per interval until its health is
  *     known.
- * <li>A failure is confirmed at once; so is a failure hint from another vantage.
+ * <li>A failure is confirmed at once; so is a suspicion from another vantage.
  * <li>When a probe is {@link SmoothedDuration slower than usual}, its confirmation starts in parallel, so that a
  *     hanging target costs one timeout instead of two. Otherwise a check has only one running probe.
  * <li>A host gets no more probes per second than its budget, and a hanging CDN leaves {@link ProbeSlots slots} for the
@@ -70,7 +70,7 @@ public final class ProbeScheduler {
             Comparator.comparing(Due::at).thenComparing(Due::check);
 
     /**
-     * The vantages spread the probes that follow a failure hint over this fraction of the interval, so that they do not
+     * The vantages spread the probes that follow a suspicion over this fraction of the interval, so that they do not
      * hit a failing edge at once.
      */
     private static final int JITTER_PARTS = 50;
@@ -85,9 +85,9 @@ public final class ProbeScheduler {
      * Probes per second of one CDN that are triggered by failures elsewhere, and the size of their burst. This protects
      * the next CDN when ten thousand names lose theirs. Further names wait for their regular probe.
      */
-    static final int DESTINATION_LOOKS_PER_SECOND = 100;
+    static final int DESTINATION_PROBES_PER_SECOND = 100;
 
-    private static final Duration DESTINATION_EVERY = Duration.ofSeconds(1).dividedBy(DESTINATION_LOOKS_PER_SECOND);
+    private static final Duration DESTINATION_EVERY = Duration.ofSeconds(1).dividedBy(DESTINATION_PROBES_PER_SECOND);
 
     /** Delay between a failed probe and the probes of the other targets, so that their order is unambiguous. */
     private static final Duration DESTINATION_AFTER = Duration.ofMillis(5);
@@ -123,7 +123,7 @@ public final class ProbeScheduler {
 
         ProbeResult.Turn turn = ProbeResult.Turn.INTERVAL;
         ProbeResult.Turn turnUnderWay = ProbeResult.Turn.INTERVAL;
-        Instant hintedAt = Instant.MIN;
+        Instant suspectedAt = Instant.MIN;
         /** Whether a failure of another target triggered the next probe. */
         boolean destination;
 
@@ -167,7 +167,7 @@ public final class ProbeScheduler {
             Entry old = before.get(check.id());
             if (old != null && old.check.equals(check)) {
                 entry.turn = old.turn;
-                entry.hintedAt = old.hintedAt;
+                entry.suspectedAt = old.suspectedAt;
                 entry.destination = old.destination;
                 entry.failedProbes = old.failedProbes;
                 entry.usualDuration = old.usualDuration;
@@ -338,13 +338,13 @@ public final class ProbeScheduler {
      * Another vantage reports a failing target: probes each of its checks once, at most once per half interval. The
      * vantages do so one after another, in the order of their positions, within a fiftieth of the interval.
      */
-    public void hintReceived(TargetId target, Instant now) {
+    public void suspicionReceived(TargetId target, Instant now) {
         for (Entry entry : entries.values()) {
             CheckId id = entry.check.id();
             DetectSpec detect = entry.check.detect();
-            boolean recently = entry.hintedAt.isAfter(now.minus(detect.hintInterval()));
+            boolean recently = entry.suspectedAt.isAfter(now.minus(detect.suspicionInterval()));
             if (id.target().equals(target) && !recently && entry.turn == ProbeResult.Turn.INTERVAL) {
-                entry.hintedAt = now;
+                entry.suspectedAt = now;
                 entry.turn = ProbeResult.Turn.SUSPICION;
                 if (!running.containsKey(id)) {
                     enqueue(

@@ -1,4 +1,4 @@
-/** When to run which probe: phases, confirmations, failure hints. Does not read the clock. */
+/** When to run which probe: phases, confirmations, suspicions. Does not read the clock. */
 @NullMarked
 package dev.trimtab.agent.schedule;
 

@@ -96,20 +96,20 @@ class DestinationProbesTest {
                 }
             }
         }
-        assertThat(asked.stream().filter(step -> step <= 5)).hasSize(ProbeScheduler.DESTINATION_LOOKS_PER_SECOND + 1);
+        assertThat(asked.stream().filter(step -> step <= 5)).hasSize(ProbeScheduler.DESTINATION_PROBES_PER_SECOND + 1);
         assertThat(asked)
                 .hasSizeBetween(
-                        ProbeScheduler.DESTINATION_LOOKS_PER_SECOND,
-                        ProbeScheduler.DESTINATION_LOOKS_PER_SECOND * 3 / 2);
+                        ProbeScheduler.DESTINATION_PROBES_PER_SECOND,
+                        ProbeScheduler.DESTINATION_PROBES_PER_SECOND * 3 / 2);
     }
 
     /** After all first probes have passed: nothing is due for a moment. */
-    private static Instant quiet(ProbeScheduler pacer) {
+    private static Instant quiet(ProbeScheduler scheduler) {
         Instant now = T0;
         for (int probes = 0; probes < 5_000 && now.isBefore(T0.plus(INTERVAL.multipliedBy(8))); probes++) {
-            now = pacer.nextDue().orElseThrow();
-            for (ProbeScheduler.Order order : pacer.due(now)) {
-                pacer.finished(
+            now = scheduler.nextDue().orElseThrow();
+            for (ProbeScheduler.Order order : scheduler.due(now)) {
+                scheduler.finished(
                         new ProbeResult(order.check().id(), order.turn(), new Outcome.Pass(), PhaseDurations.NONE, ""),
                         0,
                         now);
@@ -130,7 +130,7 @@ class DestinationProbesTest {
                 CHECK.detect());
     }
 
-    private static void assign(ProbeScheduler pacer, Check... checks) {
-        pacer.assign(new Assignment("d", new VantageId("fra"), 0, 1, List.of(checks)), T0);
+    private static void assign(ProbeScheduler scheduler, Check... checks) {
+        scheduler.assign(new Assignment("d", new VantageId("fra"), 0, 1, List.of(checks)), T0);
     }
 }

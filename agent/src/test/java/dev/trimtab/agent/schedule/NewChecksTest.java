@@ -26,10 +26,10 @@ class NewChecksTest {
 
     @Test
     void new_checks_are_probed_at_twice_the_rate_until_their_health_is_known() {
-        ProbeScheduler pacer = assigned(100, 1);
+        ProbeScheduler scheduler = assigned(100, 1);
         int rise = check(0).detect().rise();
 
-        List<Instant> probes = probes(pacer, PASS, 12);
+        List<Instant> probes = probes(scheduler, PASS, 12);
 
         assertThat(distances(probes.subList(0, rise))).containsOnly(INTERVAL.dividedBy(2));
         assertThat(distances(probes.subList(rise, 12))).containsOnly(INTERVAL);
@@ -38,21 +38,21 @@ class NewChecksTest {
 
     @Test
     void failing_new_checks_are_not_probed_more_often() {
-        ProbeScheduler pacer = assigned(100, 1);
+        ProbeScheduler scheduler = assigned(100, 1);
 
-        List<Instant> probes = probes(pacer, FAIL, 6);
+        List<Instant> probes = probes(scheduler, FAIL, 6);
 
         assertThat(distances(probes.subList(1, 6)).subList(1, 4)).containsOnly(INTERVAL);
     }
 
     @Test
     void known_checks_are_not_new_after_another_assignment() {
-        ProbeScheduler pacer = assigned(100, 1);
-        Instant last = probes(pacer, PASS, 12).getLast();
+        ProbeScheduler scheduler = assigned(100, 1);
+        Instant last = probes(scheduler, PASS, 12).getLast();
 
-        pacer.assign(assignment(1), last.plusMillis(1));
+        scheduler.assign(assignment(1), last.plusMillis(1));
 
-        assertThat(distances(probes(pacer, PASS, 5))).containsOnly(INTERVAL);
+        assertThat(distances(probes(scheduler, PASS, 5))).containsOnly(INTERVAL);
     }
 
     @Test
@@ -66,9 +66,9 @@ class NewChecksTest {
     }
 
     private static ProbeScheduler assigned(int runningMax, int checks) {
-        ProbeScheduler pacer = new ProbeScheduler(runningMax);
-        pacer.assign(assignment(checks), T0);
-        return pacer;
+        ProbeScheduler scheduler = new ProbeScheduler(runningMax);
+        scheduler.assign(assignment(checks), T0);
+        return scheduler;
     }
 
     private static Assignment assignment(int checks) {
@@ -93,30 +93,30 @@ class NewChecksTest {
     }
 
     /** The times of the next probes of the only check. A failed probe is its second consecutive failure. */
-    private static List<Instant> probes(ProbeScheduler pacer, Outcome outcome, int probes) {
+    private static List<Instant> probes(ProbeScheduler scheduler, Outcome outcome, int probes) {
         List<Instant> moments = new ArrayList<>();
         while (moments.size() < probes) {
-            Instant now = pacer.nextDue().orElseThrow();
-            assertThat(probe(pacer, outcome, now)).isEqualTo(1);
+            Instant now = scheduler.nextDue().orElseThrow();
+            assertThat(probe(scheduler, outcome, now)).isEqualTo(1);
             moments.add(now);
         }
         return moments;
     }
 
     /** The number of probes until then, all of which pass. */
-    private static int until(Instant end, ProbeScheduler pacer) {
+    private static int until(Instant end, ProbeScheduler scheduler) {
         int probes = 0;
-        for (Instant now = T0; !now.isAfter(end); now = pacer.nextDue().orElseThrow()) {
-            probes += probe(pacer, PASS, now);
+        for (Instant now = T0; !now.isAfter(end); now = scheduler.nextDue().orElseThrow()) {
+            probes += probe(scheduler, PASS, now);
         }
         return probes;
     }
 
-    private static int probe(ProbeScheduler pacer, Outcome outcome, Instant now) {
-        List<ProbeScheduler.Order> orders = pacer.due(now);
+    private static int probe(ProbeScheduler scheduler, Outcome outcome, Instant now) {
+        List<ProbeScheduler.Order> orders = scheduler.due(now);
         for (ProbeScheduler.Order order : orders) {
             ProbeResult result = new ProbeResult(order.check().id(), order.turn(), outcome, PhaseDurations.NONE, "");
-            pacer.finished(result, order.check().detect().fall(), now);
+            scheduler.finished(result, order.check().detect().fall(), now);
         }
         return orders.size();
     }

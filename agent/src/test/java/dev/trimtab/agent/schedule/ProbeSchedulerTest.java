@@ -29,7 +29,7 @@ class ProbeSchedulerTest {
     private static final Check CHECK = Checks.http(80);
     private static final Outcome FAIL = new Outcome.Fail(FailureClass.STATUS);
 
-    private final ProbeScheduler pacer = new ProbeScheduler(2);
+    private final ProbeScheduler scheduler = new ProbeScheduler(2);
 
     @Test
     void the_vantages_probes_are_evenly_distributed_over_the_interval() {
@@ -92,7 +92,7 @@ class ProbeSchedulerTest {
         int probes = 0;
         for (int step = 0; step < 100; step++) {
             Instant now = T0.plusMillis(100L * step);
-            for (ProbeScheduler.Order order : pacer.due(now)) {
+            for (ProbeScheduler.Order order : scheduler.due(now)) {
                 assertThat(order.turn()).isEqualTo(Turn.INTERVAL);
                 probes++;
                 finish(order, new Outcome.Pass(), 0, now);
@@ -104,25 +104,25 @@ class ProbeSchedulerTest {
     @Test
     void a_failure_is_confirmed_at_once_until_the_fall_limit_or_a_pass() {
         assign(CHECK);
-        Instant now = pacer.nextDue().orElseThrow();
+        Instant now = scheduler.nextDue().orElseThrow();
         finish(only(now), FAIL, 1, now);
         ProbeScheduler.Order confirmation = only(now);
         assertThat(confirmation.turn()).isEqualTo(Turn.CONFIRMATION);
         finish(confirmation, FAIL, 2, now);
-        assertThat(pacer.due(now)).isEmpty();
-        now = pacer.nextDue().orElseThrow();
+        assertThat(scheduler.due(now)).isEmpty();
+        now = scheduler.nextDue().orElseThrow();
         finish(only(now), FAIL, 1, now);
         finish(only(now), new Outcome.Pass(), 0, now);
-        assertThat(pacer.due(now)).isEmpty();
+        assertThat(scheduler.due(now)).isEmpty();
     }
 
     @Test
     void probes_of_the_same_check_do_not_overlap() {
         assign(CHECK);
-        Instant now = pacer.nextDue().orElseThrow();
+        Instant now = scheduler.nextDue().orElseThrow();
         ProbeScheduler.Order order = only(now);
-        pacer.hintReceived(CHECK.id().target(), now);
-        assertThat(pacer.due(now.plus(INTERVAL.multipliedBy(5)))).isEmpty();
+        scheduler.suspicionReceived(CHECK.id().target(), now);
+        assertThat(scheduler.due(now.plus(INTERVAL.multipliedBy(5)))).isEmpty();
         finish(order, new Outcome.Pass(), 0, now.plus(INTERVAL.multipliedBy(5)));
         assertThat(only(now.plus(INTERVAL.multipliedBy(5))).turn()).isEqualTo(Turn.SUSPICION);
     }
@@ -168,13 +168,13 @@ class ProbeSchedulerTest {
     }
 
     @Test
-    void after_a_hint_a_hanging_probe_is_confirmed_sooner_and_sends_no_hint() {
+    void after_a_suspicion_a_hanging_probe_is_confirmed_sooner_and_sends_no_suspicion() {
         ProbeScheduler wide = usual(Duration.ofMillis(4), 10);
-        Instant hinted = wide.nextDue().orElseThrow().minus(INTERVAL.dividedBy(2));
-        wide.hintReceived(CHECK.id().target(), hinted);
-        assertThat(wide.due(hinted)).hasSize(1);
-        assertThat(wide.due(hinted.plusMillis(8))).isEmpty();
-        assertThat(wide.due(hinted.plusMillis(9)))
+        Instant suspected = wide.nextDue().orElseThrow().minus(INTERVAL.dividedBy(2));
+        wide.suspicionReceived(CHECK.id().target(), suspected);
+        assertThat(wide.due(suspected)).hasSize(1);
+        assertThat(wide.due(suspected.plusMillis(8))).isEmpty();
+        assertThat(wide.due(suspected.plusMillis(9)))
                 .containsExactly(new ProbeScheduler.Order(CHECK, Turn.CONFIRMATION, false, false));
     }
 
@@ -206,14 +206,15 @@ class ProbeSchedulerTest {
 
     /** A scheduler that knows the usual duration of its only check. */
     private static ProbeScheduler usual(Duration usually, int runningMax) {
-        ProbeScheduler pacer = new ProbeScheduler(runningMax);
-        pacer.assign(new Assignment("d", new VantageId("fra"), 0, 1, List.of(CHECK)), T0);
+        ProbeScheduler scheduler = new ProbeScheduler(runningMax);
+        scheduler.assign(new Assignment("d", new VantageId("fra"), 0, 1, List.of(CHECK)), T0);
         for (int i = 0; i < 40; i++) {
-            Instant now = pacer.nextDue().orElseThrow();
-            assertThat(pacer.due(now)).hasSize(1);
-            pacer.finished(probe(Turn.INTERVAL, new Outcome.Pass(), took(usually.toMillis())), 0, now.plus(usually));
+            Instant now = scheduler.nextDue().orElseThrow();
+            assertThat(scheduler.due(now)).hasSize(1);
+            scheduler.finished(
+                    probe(Turn.INTERVAL, new Outcome.Pass(), took(usually.toMillis())), 0, now.plus(usually));
         }
-        return pacer;
+        return scheduler;
     }
 
     private static ProbeResult probe(Turn turn, Outcome outcome, PhaseDurations phases) {
@@ -225,13 +226,13 @@ class ProbeSchedulerTest {
     }
 
     @Test
-    void failure_hints_cause_at_most_one_probe_per_half_interval() {
+    void suspicions_cause_at_most_one_probe_per_half_interval() {
         assign(CHECK);
         int probes = 0;
         for (int step = 0; step < 100; step++) {
             Instant now = T0.plusMillis(10L * step);
-            pacer.hintReceived(CHECK.id().target(), now);
-            for (ProbeScheduler.Order order : pacer.due(now)) {
+            scheduler.suspicionReceived(CHECK.id().target(), now);
+            for (ProbeScheduler.Order order : scheduler.due(now)) {
                 probes += order.turn() == Turn.SUSPICION ? 1 : 0;
                 finish(order, new Outcome.Pass(), 0, now);
             }
@@ -244,11 +245,11 @@ class ProbeSchedulerTest {
         Check[] checks =
                 IntStream.range(0, 5).mapToObj(ProbeSchedulerTest::check).toArray(Check[]::new);
         assign(checks);
-        List<ProbeScheduler.Order> first = pacer.due(T0.plus(INTERVAL));
+        List<ProbeScheduler.Order> first = scheduler.due(T0.plus(INTERVAL));
         assertThat(first).hasSize(2);
-        assertThat(pacer.nextDue()).isEmpty();
+        assertThat(scheduler.nextDue()).isEmpty();
         finish(first.getFirst(), new Outcome.Pass(), 0, T0.plus(INTERVAL));
-        assertThat(pacer.due(T0.plus(INTERVAL))).hasSize(1);
+        assertThat(scheduler.due(T0.plus(INTERVAL))).hasSize(1);
     }
 
     @Test
@@ -286,7 +287,7 @@ class ProbeSchedulerTest {
     }
 
     @Test
-    void other_vantages_follow_a_failure_hint_one_after_another() {
+    void other_vantages_follow_a_suspicion_one_after_another() {
         List<Duration> after = new ArrayList<>();
         for (int turn = 0; turn < 4; turn++) {
             ProbeScheduler mine = new ProbeScheduler(4);
@@ -294,7 +295,7 @@ class ProbeSchedulerTest {
             Instant own = mine.nextDue().orElseThrow();
             assertThat(mine.due(own)).hasSize(1);
             mine.finished(probe(Turn.INTERVAL, new Outcome.Pass(), PhaseDurations.NONE), 0, own);
-            mine.hintReceived(CHECK.id().target(), own);
+            mine.suspicionReceived(CHECK.id().target(), own);
             after.add(Duration.between(own, mine.nextDue().orElseThrow()));
         }
         assertThat(after)
@@ -311,7 +312,7 @@ class ProbeSchedulerTest {
         List<Instant> probes = new ArrayList<>();
         for (int step = 0; step < 5_000; step++) {
             Instant now = T0.plusMillis(step);
-            wide.hintReceived(checks[step % 100].id().target(), now);
+            wide.suspicionReceived(checks[step % 100].id().target(), now);
             for (List<ProbeScheduler.Order> orders = wide.due(now); !orders.isEmpty(); orders = wide.due(now)) {
                 for (ProbeScheduler.Order order : orders) {
                     probes.add(now);
@@ -370,21 +371,21 @@ class ProbeSchedulerTest {
     }
 
     private void assign(Check... checks) {
-        assign(pacer, checks);
+        assign(scheduler, checks);
     }
 
-    private static void assign(ProbeScheduler pacer, Check... checks) {
-        pacer.assign(new Assignment("d", new VantageId("fra"), 0, 1, List.of(checks)), T0);
+    private static void assign(ProbeScheduler scheduler, Check... checks) {
+        scheduler.assign(new Assignment("d", new VantageId("fra"), 0, 1, List.of(checks)), T0);
     }
 
     private ProbeScheduler.Order only(Instant now) {
-        List<ProbeScheduler.Order> orders = pacer.due(now);
+        List<ProbeScheduler.Order> orders = scheduler.due(now);
         assertThat(orders).hasSize(1);
         return orders.getFirst();
     }
 
     private void finish(ProbeScheduler.Order order, Outcome outcome, int failedProbes, Instant now) {
-        pacer.finished(
+        scheduler.finished(
                 new ProbeResult(order.check().id(), order.turn(), outcome, PhaseDurations.NONE, ""), failedProbes, now);
     }
 }

@@ -23,14 +23,14 @@ public final class SignedMessage {
     public enum Kind {
         REPORT,
         ASSIGNMENT,
-        /** A {@link FailureHint} from a vantage to the controllers. */
+        /** A {@link Suspicion} from a vantage to the controllers. */
         SUSPICION,
-        /** The same hint, checked and forwarded by a controller to the vantages. */
+        /** The same suspicion, checked and forwarded by a controller to the vantages. */
         RELAYED_SUSPICION,
         /** {@link ProbeEvidence} from a vantage to the controllers. */
         EVIDENCE,
         /** A {@link ProbeRequest} from a controller to the vantages. */
-        LOOK_REQUEST
+        PROBE_REQUEST
     }
 
     /**

@@ -14,11 +14,11 @@ public interface VantageLink extends AutoCloseable {
     /** Calls the listener with the current assignment and with each new one, on a thread of the link. */
     void onAssignment(Consumer<Assignment> listener);
 
-    /** Sends a failure hint to the other vantages. */
-    void suspect(FailureHint suspicion);
+    /** Sends a suspicion to the other vantages. */
+    void suspect(Suspicion suspicion);
 
-    /** Calls the listener with failure hints of other vantages. */
-    void onSuspicion(Consumer<FailureHint> listener);
+    /** Calls the listener with suspicions of other vantages. */
+    void onSuspicion(Consumer<Suspicion> listener);
 
     /**
      * Sends details of one probe for display, if the connection is available now. They are not stored and not used for
@@ -27,7 +27,7 @@ public interface VantageLink extends AutoCloseable {
     void show(ProbeEvidence evidence);
 
     /** Calls the listener when an operator requests a probe with details from this vantage. */
-    void onLookRequest(Consumer<ProbeRequest> listener);
+    void onProbeRequest(Consumer<ProbeRequest> listener);
 
     @Override
     void close();

@@ -86,7 +86,7 @@ final class CodecProperties {
             for (byte[] bytes : new byte[][] {noise, mutated(report, random), mutated(list, random)}) {
                 assertThat(decode(bytes, assignment)).isNotNull();
                 assertThat(AssignmentCodec.decode(bytes)).isNotNull();
-                assertThat(FailureHint.of(bytes)).isNotNull();
+                assertThat(Suspicion.of(bytes)).isNotNull();
             }
             byte[] forged = mutated(sealed, random);
             assertThat(SignedMessage.signer(forged)).isNotNull();

@@ -18,7 +18,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** The tests for every {@link VantageLink}: reports reach the controllers, and assignments and failure hints the vantages. */
+/** The tests for every {@link VantageLink}: reports reach the controllers, and assignments and suspicions the vantages. */
 public abstract class VantageLinkContract {
     /** Enough for a busy machine. Only a failing test waits this long. */
     private static final long PATIENCE_SECONDS = 60;
@@ -67,8 +67,8 @@ public abstract class VantageLinkContract {
         assignment(otherLink());
         BlockingQueue<ProbeRequest> here = new LinkedBlockingQueue<>();
         BlockingQueue<ProbeRequest> there = new LinkedBlockingQueue<>();
-        link().onLookRequest(here::add);
-        otherLink().onLookRequest(there::add);
+        link().onProbeRequest(here::add);
+        otherLink().onProbeRequest(there::add);
         ProbeRequest request =
                 new ProbeRequest(assignment.checks().getFirst().id().target());
         ask(request);
@@ -99,16 +99,16 @@ public abstract class VantageLinkContract {
     }
 
     @Test
-    public void failure_hints_reach_only_the_other_vantages() throws InterruptedException {
+    public void suspicions_reach_only_the_other_vantages() throws InterruptedException {
         Assignment assignment = assignment(link());
         Assignment others = assignment(otherLink());
-        BlockingQueue<FailureHint> here = new LinkedBlockingQueue<>();
-        BlockingQueue<FailureHint> there = new LinkedBlockingQueue<>();
+        BlockingQueue<Suspicion> here = new LinkedBlockingQueue<>();
+        BlockingQueue<Suspicion> there = new LinkedBlockingQueue<>();
         link().onSuspicion(here::add);
         otherLink().onSuspicion(there::add);
-        FailureHint mine = new FailureHint(
+        Suspicion mine = new Suspicion(
                 assignment.vantage(), assignment.checks().get(0).id().target());
-        FailureHint theirs = new FailureHint(others.vantage(), mine.target());
+        Suspicion theirs = new Suspicion(others.vantage(), mine.target());
         link().suspect(mine);
         assertThat(there.poll(PATIENCE_SECONDS, TimeUnit.SECONDS)).isEqualTo(mine);
         otherLink().suspect(theirs);

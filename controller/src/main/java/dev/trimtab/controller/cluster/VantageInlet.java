@@ -35,7 +35,7 @@ public final class VantageInlet {
     private final ClusterMember member;
     private final ClusterFeed feed;
     private final AssignmentPublisher assignments;
-    private final FailureHintRelay relay;
+    private final SuspicionRelay relay;
     private final EvidenceStore evidence;
     private final Refusals refusals;
     private final VantageAddresses addresses;
@@ -44,7 +44,7 @@ public final class VantageInlet {
             ClusterMember member,
             ClusterFeed feed,
             AssignmentPublisher assignments,
-            FailureHintRelay relay,
+            SuspicionRelay relay,
             EvidenceStore evidence,
             Refusals refusals,
             VantageAddresses addresses) {

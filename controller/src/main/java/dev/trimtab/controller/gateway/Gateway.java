@@ -248,7 +248,7 @@ public final class Gateway implements AutoCloseable {
         Optional<VantageCertificate> certificate = shown.flatMap(VantageCertificate::of);
         if (certificate.isEmpty()) {
             String reason = shown.isEmpty()
-                    ? "a client without a certificate can only enrol"
+                    ? "a client without a certificate can only join with a token"
                     : "the certificate has no subject alternative name URI:" + VantageCertificate.URI_PREFIX + "NAME";
             inlet.refusedUnknown(Refusal.CERTIFICATE, reason);
             answer(request, 403, reason);

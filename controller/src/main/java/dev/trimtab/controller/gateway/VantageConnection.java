@@ -3,10 +3,10 @@ package dev.trimtab.controller.gateway;
 import dev.trimtab.controller.cluster.MessageRateLimit;
 import dev.trimtab.controller.cluster.Refusal;
 import dev.trimtab.controller.cluster.VantageInlet;
-import dev.trimtab.link.message.FailureHint;
 import dev.trimtab.link.message.LinkCodec;
 import dev.trimtab.link.message.LinkMessage;
 import dev.trimtab.link.message.SignedMessage;
+import dev.trimtab.link.message.Suspicion;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.ServerWebSocket;
 import java.time.Duration;
@@ -74,7 +74,7 @@ final class VantageConnection {
         this.renewalNextNanos = nanos.getAsLong();
         this.reports = new MessageRateLimit(REPORTS_PER_SECOND, REPORTS_PER_SECOND, nanos.getAsLong());
         this.suspicions =
-                new MessageRateLimit(FailureHint.ACCEPTED_PER_SECOND, FailureHint.ACCEPTED_BURST, nanos.getAsLong());
+                new MessageRateLimit(Suspicion.ACCEPTED_PER_SECOND, Suspicion.ACCEPTED_BURST, nanos.getAsLong());
         this.evidence = new MessageRateLimit(EVIDENCE_PER_SECOND, EVIDENCE_PER_SECOND, nanos.getAsLong());
     }
 
@@ -90,7 +90,7 @@ final class VantageConnection {
             MessageRateLimit limit = switch (kind) {
                 case SUSPICION -> suspicions;
                 case EVIDENCE -> evidence;
-                case REPORT, ASSIGNMENT, RELAYED_SUSPICION, LOOK_REQUEST -> reports;
+                case REPORT, ASSIGNMENT, RELAYED_SUSPICION, PROBE_REQUEST -> reports;
             };
             if (!limit.spend(nanos.getAsLong())) {
                 refuseOverRate(carried.id());
@@ -100,7 +100,7 @@ final class VantageConnection {
             switch (kind) {
                 case SUSPICION -> inlet.publishSuspicion(certificate.vantage(), carried.sealed());
                 case EVIDENCE -> inlet.publishEvidence(certificate.vantage(), carried.sealed());
-                case REPORT, ASSIGNMENT, RELAYED_SUSPICION, LOOK_REQUEST -> report(carried);
+                case REPORT, ASSIGNMENT, RELAYED_SUSPICION, PROBE_REQUEST -> report(carried);
             }
         } else {
             // No Trimtab agent sends this.
@@ -122,7 +122,7 @@ final class VantageConnection {
     }
 
     private void refuseOverRate(long id) {
-        String reason = "more than " + REPORTS_PER_SECOND + " reports, " + FailureHint.ACCEPTED_PER_SECOND
+        String reason = "more than " + REPORTS_PER_SECOND + " reports, " + Suspicion.ACCEPTED_PER_SECOND
                 + " suspicions or " + EVIDENCE_PER_SECOND + " pieces of evidence a second";
         inlet.refused(certificate.vantage(), Refusal.RATE, reason);
         overRate++;

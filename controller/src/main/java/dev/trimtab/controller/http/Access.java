@@ -252,7 +252,7 @@ final class Access {
                             why));
         } catch (StoreException unavailable) {
             LOG.warn(
-                    "Refused {} the request {}, but cannot write this to the audit: {}",
+                    "Refused {} the request {}, but cannot write this to the audit log: {}",
                     caller.name(),
                     what,
                     unavailable.getMessage());

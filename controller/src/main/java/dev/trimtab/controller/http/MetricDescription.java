@@ -23,7 +23,7 @@ record MetricDescription(String name, String labels, String meaning) {
             of("trimtab_build_info", "version", "Always 1; the label says which version runs"),
             of("trimtab_leader", "", "1: this controller leads and writes to DNS"),
             of("trimtab_fence", "", "Number of the current leadership; each new leader has a higher one"),
-            of("trimtab_config_last_reload_successful", "", "0: the newest configuration was refused or waits"),
+            of("trimtab_config_last_reload_successful", "", "0: the newest configuration was rejected or waits"),
             of("trimtab_cdn_state", "name region cdn state", "1 for the state of the CDN, 0 for all other states"),
             of(
                     "trimtab_weight_ratio",

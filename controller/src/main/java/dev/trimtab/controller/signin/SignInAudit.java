@@ -121,7 +121,7 @@ final class SignInAudit implements AutoCloseable {
                 LOG.trace("an audit entry waits: {}", unavailable.getMessage());
                 pause = CYCLES_PAUSED;
             } catch (RuntimeException bug) {
-                LOG.error("A sign-in cannot be written to the audit; it is only in the log", bug);
+                LOG.error("A sign-in cannot be written to the audit log; it is only in the controller's log", bug);
                 waiting.remove(entry);
             }
         }
@@ -136,7 +136,9 @@ final class SignInAudit implements AutoCloseable {
         thread.shutdown();
         try {
             if (!thread.awaitTermination(1, TimeUnit.SECONDS) || !waiting.isEmpty()) {
-                LOG.warn("{} sign-ins did not reach the audit; they are only in the log", waiting.size());
+                LOG.warn(
+                        "{} sign-ins did not reach the audit log; they are only in the controller's log",
+                        waiting.size());
             }
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();

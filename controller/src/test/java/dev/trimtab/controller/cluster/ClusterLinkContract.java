@@ -15,9 +15,9 @@ import dev.trimtab.core.observe.ProbeResult;
 import dev.trimtab.core.observe.Report;
 import dev.trimtab.core.spec.FailureClass;
 import dev.trimtab.link.message.Check;
-import dev.trimtab.link.message.FailureHint;
 import dev.trimtab.link.message.ProbeEvidence;
 import dev.trimtab.link.message.ProbeRequest;
+import dev.trimtab.link.message.Suspicion;
 import dev.trimtab.link.message.VantageLink;
 import dev.trimtab.link.message.VantageLinkContract;
 import java.time.Duration;
@@ -71,15 +71,15 @@ public abstract class ClusterLinkContract<L extends VantageLink> extends Vantage
         otherLink.onSuspicion(suspicion -> received.add(suspicion.target()));
         TargetId before = target(0);
         await().atMost(PATIENCE).until(() -> {
-            link.suspect(new FailureHint(LinkedCluster.FRA, before));
+            link.suspect(new Suspicion(LinkedCluster.FRA, before));
             return received.contains(before);
         });
 
-        for (int i = 1; i <= 2 * FailureHint.SENT_PER_SECOND; i++) {
-            link.suspect(new FailureHint(LinkedCluster.FRA, target(i)));
+        for (int i = 1; i <= 2 * Suspicion.SENT_PER_SECOND; i++) {
+            link.suspect(new Suspicion(LinkedCluster.FRA, target(i)));
         }
 
-        await().atMost(PATIENCE).until(() -> received.size() == 1 + 2 * FailureHint.SENT_PER_SECOND);
+        await().atMost(PATIENCE).until(() -> received.size() == 1 + 2 * Suspicion.SENT_PER_SECOND);
         assertThat(cluster.counted).isEmpty();
     }
 

@@ -189,7 +189,7 @@ final class DirectLinkIT extends ClusterLinkContract<DirectLink> {
     void foreign_data_causes_no_stack_traces_in_an_agents_log() throws Exception {
         assigned();
         BlockingQueue<ProbeRequest> requests = new LinkedBlockingQueue<>();
-        link.onLookRequest(requests::add);
+        link.onProbeRequest(requests::add);
         ClientConfig config = new ClientConfig().setClusterName("test");
         config.getNetworkConfig().addAddress("127.0.0.1:" + cluster.address.getPort());
         config.setProperty("hazelcast.logging.type", "slf4j");

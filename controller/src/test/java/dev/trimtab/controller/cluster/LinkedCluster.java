@@ -65,7 +65,7 @@ public final class LinkedCluster implements AutoCloseable {
     private ClusterMember member;
     private AssignmentPublisher publisher;
     private ClusterFeed feed;
-    private FailureHintRelay relay;
+    private SuspicionRelay relay;
     private EvidenceStore evidence;
     private Refusals refusals;
 
@@ -106,7 +106,7 @@ public final class LinkedCluster implements AutoCloseable {
                 assertThat(received.report().assignment()).isEqualTo(assignment.digest());
             }
         });
-        relay = new FailureHintRelay(member, controller.getPrivate(), clock);
+        relay = new SuspicionRelay(member, controller.getPrivate(), clock);
         evidence = new EvidenceStore(member, refusals, clock);
         evidence.start(spec);
         relay.start(spec);

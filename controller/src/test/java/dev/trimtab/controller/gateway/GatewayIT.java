@@ -17,10 +17,10 @@ import dev.trimtab.core.observe.Report;
 import dev.trimtab.link.TlsFiles;
 import dev.trimtab.link.message.Assignment;
 import dev.trimtab.link.message.AssignmentCodec;
-import dev.trimtab.link.message.FailureHint;
 import dev.trimtab.link.message.KeyPem;
 import dev.trimtab.link.message.LinkMessage;
 import dev.trimtab.link.message.SignedMessage;
+import dev.trimtab.link.message.Suspicion;
 import dev.trimtab.link.pki.IdentityName;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.UpgradeRejectedException;
@@ -262,17 +262,17 @@ final class GatewayIT {
     }
 
     @Test
-    void a_burst_of_hints_reaches_an_agent_that_reads() throws Exception {
+    void a_burst_of_suspicions_reaches_an_agent_that_reads() throws Exception {
         try (RawClient agent = RawClient.connect(port, fra)) {
             assignment(agent);
             VantageConnection connection = gateway.all().getFirst();
-            int hints = 2_000;
+            int suspicions = 2_000;
 
-            for (int i = 0; i < hints; i++) {
+            for (int i = 0; i < suspicions; i++) {
                 connection.sendSuspicion(new byte[100]);
             }
 
-            for (int i = 0; i < hints; i++) {
+            for (int i = 0; i < suspicions; i++) {
                 assertThat(agent.await(LinkMessage.Envelope.class).sealed()).hasSize(100);
             }
             assertThat(agent.closed).isNotDone();
@@ -392,7 +392,7 @@ final class GatewayIT {
             assertThat(answer(client, there, "POST", "/enrol")).isEqualTo("200 enrolled");
             for (String[] other : new String[][] {{"GET", "/enrol"}, {"POST", "/v1/link"}, {"GET", "/v1/overview"}}) {
                 assertThat(answer(client, there, other[0], other[1]))
-                        .isEqualTo("403 a client without a certificate can only enrol");
+                        .isEqualTo("403 a client without a certificate can only join with a token");
             }
             assertThatThrownBy(() -> RawClient.connect(there, Optional.empty(), fra, Set.of("TLSv1.3")))
                     .hasCauseInstanceOf(UpgradeRejectedException.class);
@@ -431,8 +431,7 @@ final class GatewayIT {
     }
 
     private static byte[] suspicion(KeyPair keys, VantageId by, Assignment assignment) {
-        FailureHint suspicion =
-                new FailureHint(by, assignment.checks().get(0).id().target());
+        Suspicion suspicion = new Suspicion(by, assignment.checks().get(0).id().target());
         return SignedMessage.seal(
                 keys.getPrivate(), SignedMessage.Kind.SUSPICION, by.value(), Instant.now(), suspicion.bytes());
     }

@@ -50,8 +50,8 @@ public record DetectSpec(
         return replicas == ALL ? this : new DetectSpec(interval, timeout, fall, rise, window, budget);
     }
 
-    /** Failure hints of other vantages cause at most one additional probe in this time. */
-    public Duration hintInterval() {
+    /** Suspicions of other vantages cause at most one additional probe in this time. */
+    public Duration suspicionInterval() {
         return interval.dividedBy(2);
     }
 

@@ -63,7 +63,7 @@ public enum ProbeKind {
      * Whether other vantages should probe at once after a first failure. Not for a vendor's status page, which is the
      * same from everywhere.
      */
-    public boolean sendsFailureHint() {
+    public boolean sendsSuspicion() {
         return this != VENDOR_STATUS;
     }
 

@@ -21,7 +21,7 @@ import java.util.TreeSet;
 
 /**
  * Simulates days with randomly failing probes in virtual time, with the real control loop and default settings. Three agents in three
- * networks probe in turn, confirm failures and send hints to each other, like real agents. Each probe fails with the same
+ * networks probe in turn, confirm failures and send suspicions to each other, like real agents. Each probe fails with the same
  * probability.
  */
 final class LongRun {

@@ -9,7 +9,7 @@ import dev.trimtab.core.name.TargetId;
 import dev.trimtab.core.name.VantageId;
 import dev.trimtab.core.observe.CheckId;
 import dev.trimtab.link.message.Check;
-import dev.trimtab.link.message.FailureHint;
+import dev.trimtab.link.message.Suspicion;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -17,13 +17,13 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-class FailureHintSenderTest {
+class SuspicionSenderTest {
     private static final Instant T0 = Instant.parse("2026-01-01T00:00:00Z");
     private static final Duration HALF_INTERVAL =
             Checks.http(80).detect().interval().dividedBy(2);
 
     private final MemoryLink link = new MemoryLink();
-    private final FailureHintSender sender = new FailureHintSender(new VantageId("fra"), link);
+    private final SuspicionSender sender = new SuspicionSender(new VantageId("fra"), link);
 
     @AfterEach
     void close() {
@@ -31,25 +31,25 @@ class FailureHintSenderTest {
     }
 
     @Test
-    void hints_about_many_failures_stay_below_the_controllers_limit() {
+    void suspicions_about_many_failures_stay_below_the_controllers_limit() {
         failMany(T0);
-        awaitHints(FailureHint.SENT_PER_SECOND);
+        awaitSuspicions(Suspicion.SENT_PER_SECOND);
         failMany(T0.plusSeconds(1));
-        awaitHints(2 * FailureHint.SENT_PER_SECOND);
+        awaitSuspicions(2 * Suspicion.SENT_PER_SECOND);
 
-        assertThat(hints()).hasSize(2 * FailureHint.SENT_PER_SECOND).doesNotHaveDuplicates();
-        assertThat(FailureHint.SENT_PER_SECOND).isLessThan(FailureHint.ACCEPTED_PER_SECOND);
+        assertThat(suspicions()).hasSize(2 * Suspicion.SENT_PER_SECOND).doesNotHaveDuplicates();
+        assertThat(Suspicion.SENT_PER_SECOND).isLessThan(Suspicion.ACCEPTED_PER_SECOND);
     }
 
     @Test
-    void a_target_causes_one_hint_per_half_interval() {
+    void a_target_causes_one_suspicion_per_half_interval() {
         sender.send(check("a", "page"), T0);
         sender.send(check("a", "page"), T0.plus(HALF_INTERVAL).minusMillis(1));
         sender.send(check("a", "image"), T0);
         sender.send(check("b", "page"), T0);
         sender.send(check("a", "page"), T0.plus(HALF_INTERVAL));
 
-        assertThat(hints()).containsExactly(target("a"), target("b"), target("a"));
+        assertThat(suspicions()).containsExactly(target("a"), target("b"), target("a"));
     }
 
     /** Seven hundred targets fail for the first time within 700 milliseconds. */
@@ -59,18 +59,18 @@ class FailureHintSenderTest {
                 .forEach(now -> sender.send(check("c" + now.toEpochMilli(), "page"), now));
     }
 
-    private void awaitHints(int suspicions) {
+    private void awaitSuspicions(int suspicions) {
         await().atMost(Duration.ofSeconds(30)).until(() -> link.suspicions.size() >= suspicions);
     }
 
-    /** All hints sent so far. The last hint, an hour later, marks their end. */
-    private List<TargetId> hints() {
+    /** All suspicions sent so far. The last suspicion, an hour later, marks their end. */
+    private List<TargetId> suspicions() {
         sender.send(check("last", "page"), T0.plus(Duration.ofHours(1)));
         await().atMost(Duration.ofSeconds(30))
                 .until(() -> link.suspicions.stream()
                         .anyMatch(suspicion -> suspicion.target().equals(target("last"))));
         return link.suspicions.stream()
-                .map(FailureHint::target)
+                .map(Suspicion::target)
                 .takeWhile(target -> !target.equals(target("last")))
                 .toList();
     }

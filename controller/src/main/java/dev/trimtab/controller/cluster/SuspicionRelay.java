@@ -4,9 +4,9 @@ import com.hazelcast.core.HazelcastException;
 import dev.trimtab.core.name.VantageId;
 import dev.trimtab.core.spec.Spec;
 import dev.trimtab.link.message.Decoding;
-import dev.trimtab.link.message.FailureHint;
 import dev.trimtab.link.message.ProbeRequest;
 import dev.trimtab.link.message.SignedMessage;
+import dev.trimtab.link.message.Suspicion;
 import java.security.PrivateKey;
 import java.security.PublicKey;
 import java.time.InstantSource;
@@ -23,11 +23,11 @@ import org.slf4j.LoggerFactory;
  * Forwards a vantage's suspicion to the other vantages with the controller's signature, because vantages do not know
  * each other's keys.
  */
-public final class FailureHintRelay implements AutoCloseable {
+public final class SuspicionRelay implements AutoCloseable {
     /** The sender of probe requests. It is no vantage's name, so every vantage receives them. */
     private static final VantageId CONTROLLER = new VantageId("controller.invalid");
 
-    private static final Logger LOG = LoggerFactory.getLogger(FailureHintRelay.class);
+    private static final Logger LOG = LoggerFactory.getLogger(SuspicionRelay.class);
 
     /** Forwards suspicions through another path, such as the gateway. Must not block. */
     interface Listener {
@@ -45,7 +45,7 @@ public final class FailureHintRelay implements AutoCloseable {
     private Subscription.@Nullable Registration subscription;
 
     /** @param key the controller's Ed25519 key */
-    public FailureHintRelay(ClusterMember member, PrivateKey key, InstantSource clock) {
+    public SuspicionRelay(ClusterMember member, PrivateKey key, InstantSource clock) {
         this.member = member;
         this.key = key;
         this.clock = clock;
@@ -77,12 +77,12 @@ public final class FailureHintRelay implements AutoCloseable {
     /** Asks every vantage to probe a target now and to send the evidence. */
     public void requestProbe(ProbeRequest request) {
         byte[] sealed = SignedMessage.seal(
-                key, SignedMessage.Kind.LOOK_REQUEST, "controller", clock.instant(), request.bytes());
+                key, SignedMessage.Kind.PROBE_REQUEST, "controller", clock.instant(), request.bytes());
         send(CONTROLLER, sealed);
     }
 
     private synchronized void received(byte[] sealed) {
-        Optional<FailureHint> suspicion = forgeries.withinLimit(clock.instant()) ? verified(sealed) : Optional.empty();
+        Optional<Suspicion> suspicion = forgeries.withinLimit(clock.instant()) ? verified(sealed) : Optional.empty();
         if (suspicion.isEmpty() || !withinLimit(suspicion.get().by())) {
             LOG.debug("dropped a suspicion");
             return;
@@ -106,15 +106,15 @@ public final class FailureHintRelay implements AutoCloseable {
         }
     }
 
-    private Optional<FailureHint> verified(byte[] sealed) {
+    private Optional<Suspicion> verified(byte[] sealed) {
         return SignedMessage.signer(sealed)
                 .flatMap(signer -> keys.of(signer).flatMap(publicKey -> open(publicKey, sealed)));
     }
 
-    private Optional<FailureHint> open(PublicKey publicKey, byte[] sealed) {
+    private Optional<Suspicion> open(PublicKey publicKey, byte[] sealed) {
         return switch (SignedMessage.open(publicKey, SignedMessage.Kind.SUSPICION, sealed)) {
             case Decoding.Decoded<SignedMessage.Opened> opened ->
-                FailureHint.of(opened.value().payload())
+                Suspicion.of(opened.value().payload())
                         .filter(suspicion ->
                                 suspicion.by().value().equals(opened.value().signer()));
             case Decoding.Refused<SignedMessage.Opened> wrong -> {
@@ -129,7 +129,7 @@ public final class FailureHintRelay implements AutoCloseable {
         return rateLimits
                 .computeIfAbsent(
                         vantage,
-                        any -> new MessageRateLimit(FailureHint.ACCEPTED_PER_SECOND, FailureHint.ACCEPTED_BURST, now))
+                        any -> new MessageRateLimit(Suspicion.ACCEPTED_PER_SECOND, Suspicion.ACCEPTED_BURST, now))
                 .spend(now);
     }
 }

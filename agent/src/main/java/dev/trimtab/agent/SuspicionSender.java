@@ -4,7 +4,7 @@ import dev.trimtab.agent.schedule.SlidingSecond;
 import dev.trimtab.core.name.TargetId;
 import dev.trimtab.core.name.VantageId;
 import dev.trimtab.link.message.Check;
-import dev.trimtab.link.message.FailureHint;
+import dev.trimtab.link.message.Suspicion;
 import dev.trimtab.link.message.VantageLink;
 import java.time.Instant;
 import java.util.HashMap;
@@ -15,35 +15,34 @@ import java.util.concurrent.ThreadPoolExecutor;
  * Tells the other vantages which target just failed. The rate is limited to what controllers accept. Failures beyond it
  * arrive with the next report, and the other vantages find them with their next regular probe.
  */
-final class FailureHintSender implements AutoCloseable {
+final class SuspicionSender implements AutoCloseable {
     private final VantageId vantage;
     private final VantageLink link;
-    private final ThreadPoolExecutor thread = Timers.bounded("failure-hints", FailureHint.SENT_PER_SECOND);
+    private final ThreadPoolExecutor thread = Timers.bounded("suspicions", Suspicion.SENT_PER_SECOND);
     // Guarded by this object's lock.
     private final SlidingSecond sent = new SlidingSecond();
-    /** Per target: until when the other vantages would ignore another hint. */
+    /** Per target: until when the other vantages would ignore another suspicion. */
     private final Map<TargetId, Instant> ignoredUntil = new HashMap<>();
 
-    FailureHintSender(VantageId vantage, VantageLink link) {
+    SuspicionSender(VantageId vantage, VantageLink link) {
         this.vantage = vantage;
         this.link = link;
     }
 
-    /** Sends a hint about the check's target unless the other vantages would ignore it. Returns at once. */
+    /** Sends a suspicion about the check's target unless the other vantages would ignore it. Returns at once. */
     void send(Check check, Instant now) {
         if (useful(check, now)) {
-            thread.execute(
-                    () -> link.suspect(new FailureHint(vantage, check.id().target())));
+            thread.execute(() -> link.suspect(new Suspicion(vantage, check.id().target())));
         }
     }
 
     private synchronized boolean useful(Check check, Instant now) {
         ignoredUntil.values().removeIf(until -> !until.isAfter(now));
         if (ignoredUntil.containsKey(check.id().target())
-                || sent.next(FailureHint.SENT_PER_SECOND, now).isAfter(now)) {
+                || sent.next(Suspicion.SENT_PER_SECOND, now).isAfter(now)) {
             return false;
         }
-        ignoredUntil.put(check.id().target(), now.plus(check.detect().hintInterval()));
+        ignoredUntil.put(check.id().target(), now.plus(check.detect().suspicionInterval()));
         return true;
     }
 

@@ -8,18 +8,18 @@ import java.util.Optional;
  * Tells the other vantages that a target has just failed at one vantage. They probe it at once instead of waiting for
  * their next interval. Their votes depend only on their own results.
  */
-public record FailureHint(VantageId by, TargetId target) {
+public record Suspicion(VantageId by, TargetId target) {
     /**
-     * Controllers accept this many hints per second from one vantage on average. A vantage that sends more is faulty
+     * Controllers accept this many suspicions per second from one vantage on average. A vantage that sends more is faulty
      * itself.
      */
     public static final int ACCEPTED_PER_SECOND = 50;
 
-    /** This many hints may arrive at once, for example after a network delay of some seconds. */
+    /** This many suspicions may arrive at once, for example after a network delay of some seconds. */
     public static final int ACCEPTED_BURST = 2 * ACCEPTED_PER_SECOND;
 
     /**
-     * A vantage sends at most this many hints per second. Half of what is accepted, so that differing clocks cause no
+     * A vantage sends at most this many suspicions per second. Half of what is accepted, so that differing clocks cause no
      * losses.
      */
     public static final int SENT_PER_SECOND = ACCEPTED_PER_SECOND / 2;
@@ -35,11 +35,11 @@ public record FailureHint(VantageId by, TargetId target) {
     }
 
     /** Empty when the bytes are invalid. */
-    public static Optional<FailureHint> of(byte[] bytes) {
-        return ByteReader.decode("failure hint", bytes, ByteReader.SMALL_MESSAGE_BYTES_MAX, source -> {
+    public static Optional<Suspicion> of(byte[] bytes) {
+        return ByteReader.decode("suspicion", bytes, ByteReader.SMALL_MESSAGE_BYTES_MAX, source -> {
                     source.version(VERSION, VERSION);
                     VantageId by = new VantageId(source.text(ByteReader.NAME_BYTES_MAX, "vantage"));
-                    return new FailureHint(by, source.target());
+                    return new Suspicion(by, source.target());
                 })
                 .optional();
     }
