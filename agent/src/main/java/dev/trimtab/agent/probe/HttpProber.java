@@ -9,17 +9,23 @@ import dev.trimtab.core.spec.ProbeKind;
 import dev.trimtab.core.spec.RequestSpec;
 import dev.trimtab.dns.MachineResolvers;
 import dev.trimtab.link.message.Check;
+import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
+import io.netty.handler.ssl.ReferenceCountedOpenSslEngine;
 import io.netty.handler.ssl.SslHandler;
+import io.netty.internal.tcnative.SSL;
 import io.netty.util.ReferenceCountUtil;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.concurrent.ScheduledFuture;
 import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;
 import java.util.Comparator;
 import java.util.List;
@@ -35,6 +41,10 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import javax.net.ssl.SNIServerName;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLParameters;
+import javax.net.ssl.StandardConstants;
 
 /**
  * Probes over TCP, TLS and HTTP: resolves the host, connects to one address, performs TLS with the host as SNI, sends
@@ -302,5 +312,62 @@ public final class HttpProber implements Prober {
         evaluators.shutdownNow();
         lookups.close();
         loops.shutdownGracefully(0, 1, TimeUnit.SECONDS);
+    }
+
+    /** Aborts a probe when the connection delivers far more bytes than the response may have. */
+    private static final class WireLimit extends ChannelInboundHandlerAdapter {
+        /** Allowance for the handshake, headers and framing. */
+        private static final long AROUND_BYTES_MAX = 512L * 1024;
+
+        private final RunningProbe probe;
+        private long left;
+
+        WireLimit(RunningProbe probe) {
+            this.probe = probe;
+            this.left = AROUND_BYTES_MAX + 2L * probe.check().request().bodyBytesMax();
+        }
+
+        @Override
+        public void channelRead(ChannelHandlerContext context, Object message) throws Exception {
+            if (message instanceof ByteBuf bytes) {
+                left -= bytes.readableBytes();
+            }
+            if (left < 0) {
+                ReferenceCountUtil.release(message);
+                probe.finish(
+                        new Outcome.Fail(FailureClass.PROTOCOL),
+                        "the server sends far more bytes than the response may have");
+                return;
+            }
+            super.channelRead(context, message);
+        }
+    }
+
+    /**
+     * Sends the host name in the TLS handshake (SNI, RFC 6066, 3) for every host that browsers accept. Java and Netty omit
+     * it for names that are invalid by RFC 952, such as {@code my_shop.example.com}, and for names without a dot.
+     */
+    private static final class ServerNameIndication {
+        private ServerNameIndication() {}
+
+        static void send(SSLEngine engine, PageUrl url) {
+            if (url.isAddress() || url.host().isEmpty()) {
+                return;
+            }
+            if (engine instanceof ReferenceCountedOpenSslEngine openSsl) {
+                SSL.setTlsExtHostName(openSsl.sslPointer(), url.host());
+            } else {
+                SSLParameters parameters = engine.getSSLParameters();
+                parameters.setServerNames(List.of(new Name(url.host())));
+                engine.setSSLParameters(parameters);
+            }
+        }
+
+        /** A server name that Java does not validate. */
+        private static final class Name extends SNIServerName {
+            Name(String host) {
+                super(StandardConstants.SNI_HOST_NAME, host.getBytes(StandardCharsets.US_ASCII));
+            }
+        }
     }
 }

@@ -15,6 +15,7 @@ import dev.trimtab.link.message.Check;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -401,5 +402,20 @@ public final class ProbeScheduler {
         }
         entry.queued = new Due(at, entry.check.id());
         queue(entry.check.id()).add(entry.queued);
+    }
+
+    /** Number of probes of each host within the last second. Not thread-safe; does not read the clock. */
+    private static final class HostRateLimits {
+        private final Map<String, SlidingSecond> given = new HashMap<>();
+
+        /** Forgets hosts that are no longer probed. */
+        void keep(Collection<String> hosts) {
+            given.keySet().retainAll(hosts);
+        }
+
+        /** Returns when the host may be probed next. If that is now, the probe is counted. */
+        Instant next(String host, int budget, Instant now) {
+            return given.computeIfAbsent(host, any -> new SlidingSecond()).next(budget, now);
+        }
     }
 }
