@@ -237,4 +237,37 @@ public final class TrimtabCli implements Runnable {
             spec.commandLine().getOut().println(ExitCode.table());
         }
     }
+
+    /** Commands for the public status page. */
+    @Command(
+            name = "status-page",
+            description = "Publish the public status page outside of the controllers.",
+            subcommands = StatusPagePushCommand.class,
+            footer = {"", "Example: trimtab status-page push /var/www/status"})
+    static final class StatusPageCommand extends CommandGroup {}
+
+    /** Commands for notifications. */
+    @Command(
+            name = "notify",
+            description = "Try the notifications.",
+            subcommands = NotifyTestCommand.class,
+            footer = {"", "Example: trimtab notify test"})
+    static final class NotifyCommand extends CommandGroup {}
+
+    /** Commands for DNS providers, which need no controller. */
+    @Command(
+            name = "provider",
+            description = "Check DNS providers. Needs no controller.",
+            subcommands = ProviderCheckCommand.class,
+            footer = {"", "Example: trimtab provider check www.example.com --config trimtab.yaml"})
+    static final class ProviderCommand extends CommandGroup {}
+
+    /** Sets up vantages. */
+    @Command(
+            name = "vantage",
+            description =
+                    "Set up a vantage: create a token at a controller, then let the agent's machine join with it.",
+            subcommands = {VantageTokenCommand.class, VantageEnrolCommand.class},
+            footer = {"", "Example: trimtab vantage token fra --network AS64501"})
+    static final class VantageCommand extends CommandGroup {}
 }
