@@ -23,6 +23,7 @@ import gg.jte.ContentType;
 import gg.jte.TemplateEngine;
 import gg.jte.output.StringOutput;
 import io.vertx.core.Handler;
+import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpClient;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerResponse;
@@ -31,14 +32,20 @@ import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import io.vertx.ext.web.handler.BodyHandler;
 import io.vertx.ext.web.handler.TimeoutHandler;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.time.InstantSource;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.Semaphore;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.zip.CRC32;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -267,5 +274,51 @@ public final class Console {
         StringOutput out = new StringOutput();
         templates.render(template, Map.of("model", model, "version", assets.version()), out);
         exchange.send(status, HTML, out.toString());
+    }
+
+    /**
+     * The style sheet, the script and the icon. Pages and forms work without the script. It reads an open page again after
+     * each event and every five seconds. Libraries for this and for plots would be larger than the whole console.
+     *
+     * <p>For example, htmx and uPlot have 100 KB together, and htmx needs an extension to update a page in place.
+     */
+    private static final class Assets {
+        private static final Map<String, String> TYPES = new TreeMap<>(Map.of(
+                "console.css", "text/css; charset=utf-8",
+                "console.js", "text/javascript; charset=utf-8",
+                "icon.svg", "image/svg+xml"));
+
+        private final Map<String, byte[]> files = new TreeMap<>();
+        private final String version;
+
+        Assets() {
+            CRC32 sum = new CRC32();
+            for (String name : TYPES.keySet()) {
+                try (InputStream in = Objects.requireNonNull(Assets.class.getResourceAsStream(name), name)) {
+                    byte[] content = in.readAllBytes();
+                    files.put(name, content);
+                    sum.update(content);
+                } catch (IOException unreadable) {
+                    throw new UncheckedIOException(unreadable);
+                }
+            }
+            version = Long.toHexString(sum.getValue());
+        }
+
+        /** Changes with the files. An open page loads itself again when it meets another version. */
+        String version() {
+            return version;
+        }
+
+        void into(Router router, String folder) {
+            files.forEach((name, content) -> router.get(folder + name).handler(request -> {
+                // During an update, a page of one version may get its files from a controller of another.
+                boolean asked = ("v=" + version).equals(request.request().query());
+                request.response()
+                        .putHeader("Content-Type", TYPES.get(name))
+                        .putHeader("Cache-Control", asked ? "public, max-age=31536000, immutable" : "no-store")
+                        .end(Buffer.buffer(content));
+            }));
+        }
     }
 }

@@ -3,6 +3,7 @@ package dev.trimtab.controller;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.trimtab.controller.StoreOpening.PersistentControllerName;
 import dev.trimtab.controller.cluster.ClusterMac;
 import dev.trimtab.link.message.KeyPem;
 import java.io.IOException;

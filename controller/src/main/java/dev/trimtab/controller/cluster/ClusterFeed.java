@@ -14,7 +14,9 @@ import java.security.PublicKey;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayDeque;
 import java.util.Collections;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -302,5 +304,29 @@ public final class ClusterFeed implements ObservationFeed, AutoCloseable {
             }
         }
         return false;
+    }
+
+    /**
+     * Estimates how far a vantage's clock is ahead of this controller's: the largest difference between signing time and
+     * arrival of the latest reports, because network delay only makes a report look older. The estimate is too small by the
+     * shortest delay. Not thread-safe.
+     */
+    static final class ClockOffset {
+        /** Number of reports to consider, which cover half a minute. */
+        static final int REPORTS = 30;
+
+        private final Deque<Duration> ahead = new ArrayDeque<>();
+
+        /** @param since a report's arrival by this controller's clock minus its signing time by the vantage's clock */
+        void add(Duration since) {
+            ahead.addLast(since.negated());
+            if (ahead.size() > REPORTS) {
+                ahead.removeFirst();
+            }
+        }
+
+        Duration value() {
+            return ahead.stream().max(Duration::compareTo).orElse(Duration.ZERO);
+        }
     }
 }

@@ -2,6 +2,7 @@ package dev.trimtab.controller.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.trimtab.controller.cluster.ReportCheck.SteadyWallClock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.atomic.AtomicLong;

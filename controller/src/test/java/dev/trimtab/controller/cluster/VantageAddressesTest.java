@@ -2,6 +2,7 @@ package dev.trimtab.controller.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.trimtab.controller.cluster.ClusterFeed.ClockOffset;
 import dev.trimtab.core.name.VantageId;
 import java.time.Duration;
 import java.util.Map;
