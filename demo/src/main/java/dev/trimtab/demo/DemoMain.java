@@ -1,6 +1,7 @@
 package dev.trimtab.demo;
 
 import dev.trimtab.demo.SmokeResult.Times;
+import dev.trimtab.demo.Terminal.Tone;
 import dev.trimtab.environment.Variable;
 import dev.trimtab.result.FailureText;
 import java.io.IOException;

@@ -1,5 +1,6 @@
 package dev.trimtab.demo;
 
+import dev.trimtab.demo.Ports.FreePorts;
 import dev.trimtab.file.SmallFile;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -11,7 +12,11 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Everything that must exist before a process starts: certificates, keys, API token, ports and configuration.
@@ -92,5 +97,30 @@ record DemoSetup(
 
     private static String word(String name) {
         return name.toUpperCase(Locale.ROOT).replace('-', '_');
+    }
+
+    /** A configuration with placeholders such as {@code @EDGE_A_PORT@} for values that are known only at run time. */
+    record ConfigTemplate(String text) {
+        private static final Pattern PLACEHOLDER = Pattern.compile("@([A-Z][A-Z0-9_]*)@");
+
+        SortedSet<String> placeholders() {
+            SortedSet<String> found = new TreeSet<>();
+            Matcher matcher = PLACEHOLDER.matcher(text);
+            while (matcher.find()) {
+                found.add(matcher.group(1));
+            }
+            return found;
+        }
+
+        /** Replaces all placeholders. A missing or superfluous value is a bug in the demo. */
+        String fill(SortedMap<String, String> values) {
+            if (!placeholders().equals(new TreeSet<>(values.keySet()))) {
+                throw new IllegalArgumentException(
+                        "the template needs " + placeholders() + " but got " + values.keySet());
+            }
+            return PLACEHOLDER
+                    .matcher(text)
+                    .replaceAll(match -> Matcher.quoteReplacement(values.getOrDefault(match.group(1), "")));
+        }
     }
 }

@@ -13,6 +13,7 @@ import dev.trimtab.core.port.StoreException;
 import dev.trimtab.core.spec.NameSpec;
 import dev.trimtab.core.spec.Spec;
 import dev.trimtab.core.spec.TargetSpec;
+import dev.trimtab.demo.Ports.FreePorts;
 import dev.trimtab.store.UnreadableStateException;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;

@@ -6,6 +6,7 @@ import ch.qos.logback.core.joran.spi.JoranException;
 import dev.trimtab.cli.SiteDemo;
 import dev.trimtab.core.name.HostName;
 import dev.trimtab.core.spec.TargetSpec;
+import dev.trimtab.demo.Terminal.Tone;
 import dev.trimtab.dns.query.HostLookup;
 import dev.trimtab.result.FailureText;
 import java.io.IOException;

@@ -1,5 +1,6 @@
 package dev.trimtab.demo;
 
+import dev.trimtab.demo.Terminal.Tone;
 import java.io.PrintStream;
 import java.time.Clock;
 import java.time.Duration;

@@ -1,5 +1,7 @@
 package dev.trimtab.demo;
 
+import dev.trimtab.demo.Terminal.Tone;
+
 /** Prints the progress of the demo. */
 interface ProgressOutput {
     /** Prints an event that matters to users. */

@@ -2,12 +2,15 @@ package dev.trimtab.demo;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import dev.trimtab.demo.StandInEdge.StandInMode;
+import dev.trimtab.demo.Terminal.Tone;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -328,5 +331,37 @@ final class Scenario {
             monitor.update();
             return condition.poll();
         });
+    }
+
+    /**
+     * Polls until a condition is met or a time limit is reached.
+     *
+     * @param end time limit for all waits together
+     * @param pause time between two polls
+     */
+    private record Polling(Instant end, Duration pause) {
+        /** A condition to poll. */
+        @FunctionalInterface
+        interface Condition<T> {
+            Optional<T> poll() throws ScenarioFailedException, InterruptedException;
+        }
+
+        /** Returns the result of the first successful poll. */
+        <T> T await(String what, Duration timeout, Condition<T> condition)
+                throws ScenarioFailedException, InterruptedException {
+            Instant began = Instant.now();
+            while (true) {
+                Optional<T> found = condition.poll();
+                if (found.isPresent()) {
+                    return found.get();
+                }
+                Instant now = Instant.now();
+                if (now.isAfter(end) || now.isAfter(began.plus(timeout))) {
+                    throw new ScenarioFailedException("Timeout after "
+                            + Duration.between(began, now).toSeconds() + " s while waiting for " + what);
+                }
+                TimeUnit.NANOSECONDS.sleep(pause.toNanos());
+            }
+        }
     }
 }

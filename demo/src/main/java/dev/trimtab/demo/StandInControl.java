@@ -1,5 +1,6 @@
 package dev.trimtab.demo;
 
+import dev.trimtab.demo.StandInEdge.StandInMode;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpMethod;

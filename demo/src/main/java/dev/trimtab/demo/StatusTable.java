@@ -1,5 +1,6 @@
 package dev.trimtab.demo;
 
+import dev.trimtab.demo.Terminal.Tone;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

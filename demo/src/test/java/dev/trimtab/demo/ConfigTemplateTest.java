@@ -3,6 +3,7 @@ package dev.trimtab.demo;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.trimtab.demo.DemoSetup.ConfigTemplate;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;

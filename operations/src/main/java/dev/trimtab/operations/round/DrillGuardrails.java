@@ -4,7 +4,7 @@ import dev.trimtab.core.health.Verdict;
 import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.name.Shares;
-import dev.trimtab.core.observe.CdnReadings;
+import dev.trimtab.core.observe.LoadSignals.CdnReadings;
 import dev.trimtab.core.observe.Reading;
 import dev.trimtab.core.spec.CdnKind;
 import dev.trimtab.core.spec.CdnSpec;

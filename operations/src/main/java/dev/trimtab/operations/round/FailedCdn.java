@@ -21,7 +21,7 @@ import dev.trimtab.operations.drill.DrillObservation;
 import dev.trimtab.operations.drill.DrillRun;
 import dev.trimtab.operations.drill.Exposure;
 import dev.trimtab.operations.drill.FailoverCourse;
-import dev.trimtab.operations.drill.FailoverObservation;
+import dev.trimtab.operations.drill.FailoverCourse.FailoverObservation;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,6 +1,7 @@
 package dev.trimtab.operations.status;
 
 import dev.trimtab.core.health.Attribution;
+import dev.trimtab.core.health.HealthState;
 import dev.trimtab.core.health.Verdict;
 import dev.trimtab.core.health.Vote;
 import dev.trimtab.core.name.CdnId;
@@ -19,8 +20,12 @@ import dev.trimtab.operations.text.Sentence;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedSet;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -218,5 +223,33 @@ public record Explanation(
             case HOLDS -> "blocks the plan";
             case OVERRIDDEN -> "would block the plan, but is overridden";
         };
+    }
+
+    /** Summarises the votes of vantages that see a target fail. Equal votes are combined. */
+    private static final class VoteSummary {
+        /** At most this many vantages are named; the others are counted. */
+        private static final int NAMED_MAX = 6;
+
+        private VoteSummary() {}
+
+        /** Empty when all votes are HEALTHY. */
+        static String against(List<Vote> votes) {
+            Map<String, SequencedSet<String>> readings = new LinkedHashMap<>();
+            votes.stream()
+                    .filter(vote -> vote.state() != HealthState.HEALTHY)
+                    .forEach(vote -> readings.computeIfAbsent(
+                                    vote.state() + ": " + vote.reason(), added -> new LinkedHashSet<>())
+                            .add(vote.vantage() + " (" + vote.network() + ")"));
+            List<String> parts = new ArrayList<>();
+            readings.forEach((reading, vantages) ->
+                    parts.add("; " + names(vantages) + (vantages.size() == 1 ? " reports " : " report ") + reading));
+            return String.join("", parts);
+        }
+
+        private static String names(SequencedSet<String> vantages) {
+            List<String> named = vantages.stream().limit(NAMED_MAX).toList();
+            int others = vantages.size() - named.size();
+            return String.join(", ", named) + (others == 0 ? "" : " and " + others + " more vantages");
+        }
     }
 }

@@ -11,8 +11,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimtab.core.control.World;
 import dev.trimtab.core.name.CdnId;
-import dev.trimtab.core.observe.CdnReadings;
 import dev.trimtab.core.observe.LoadSignals;
+import dev.trimtab.core.observe.LoadSignals.CdnReadings;
 import dev.trimtab.core.observe.Reading;
 import dev.trimtab.core.spec.FailureClass;
 import dev.trimtab.operations.drill.Drill;

@@ -31,7 +31,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * Steers a scratch name as a configured name would be steered: creates its records, moves all users from one target to
@@ -306,5 +308,17 @@ public final class Rehearsal {
         steps.add(step);
         progress.accept(step);
         return grade == Grade.GOOD;
+    }
+
+    /**
+     * The conditions under which a rehearsal writes.
+     *
+     * @param timeout of one write
+     * @param objection why nothing may be sent now, not even a removal; asked before each write
+     * @param cancelled whether the rehearsal should remove its records and end; asked at least every second
+     */
+    public record WriteGuard(Duration timeout, Supplier<Optional<String>> objection, BooleanSupplier cancelled) {
+        /** For a command, which needs no lease. */
+        static final WriteGuard NONE = new WriteGuard(ScratchName.TIMEOUT, Optional::empty, () -> false);
     }
 }

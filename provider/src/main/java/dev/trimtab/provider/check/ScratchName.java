@@ -14,6 +14,7 @@ import dev.trimtab.core.spec.NameSpec.RecordType;
 import dev.trimtab.core.sync.SteeredTest;
 import dev.trimtab.provider.adapter.Deadline;
 import dev.trimtab.provider.check.PreflightFinding.Grade;
+import dev.trimtab.provider.check.Rehearsal.WriteGuard;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;

@@ -274,4 +274,36 @@ public final class ShiftMain {
         System.out.println(json.append(
                 ",\"wrong\":" + problems.size() + ",\"unanswered\":" + unanswered + ",\"met\":" + met + "}"));
     }
+
+    /** Statistics of measured durations. */
+    private record DurationStats(List<Double> seconds) {
+        DurationStats {
+            seconds = seconds.stream().sorted().toList();
+        }
+
+        double median() {
+            int n = seconds.size();
+            return n == 0 ? Double.NaN : (seconds.get((n - 1) / 2) + seconds.get(n / 2)) / 2;
+        }
+
+        /** A percentile by the nearest-rank method. */
+        double percentile(int percent) {
+            return seconds.isEmpty()
+                    ? Double.NaN
+                    : seconds.get(Math.max(0, Math.ceilDiv(seconds.size() * percent, 100) - 1));
+        }
+
+        String json() {
+            return seconds.isEmpty()
+                    ? "{\"n\":0}"
+                    : String.format(
+                            Locale.ROOT,
+                            "{\"n\":%d,\"min\":%.3f,\"median\":%.3f,\"p90\":%.3f,\"max\":%.3f}",
+                            seconds.size(),
+                            seconds.getFirst(),
+                            median(),
+                            percentile(90),
+                            seconds.getLast());
+        }
+    }
 }
