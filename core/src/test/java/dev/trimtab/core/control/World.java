@@ -1,6 +1,7 @@
 package dev.trimtab.core.control;
 
 import dev.trimtab.builder.CdnSpecBuilder;
+import dev.trimtab.builder.NameSpecBuilder;
 import dev.trimtab.builder.SpecBuilder;
 import dev.trimtab.builder.Specs;
 import dev.trimtab.core.event.Event;
@@ -63,6 +64,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /**
  * Three vantages in three networks, two edges at 50/50, an origin with a capacity of 20 %, one name, and a clock that
@@ -73,6 +75,9 @@ public final class World {
     public static final SteeredName WWW = SteeredName.of("www.steer.example.com");
     public static final CdnId A = new CdnId("edge-a");
     public static final CdnId B = new CdnId("edge-b");
+    /** Not a target, until a test adds it. */
+    public static final CdnId C = new CdnId("edge-c");
+
     public static final CdnId ORIGIN = new CdnId("origin");
     public static final RegionId EU = new RegionId("eu");
     public static final ProviderId DNS = new ProviderId("dns");
@@ -91,6 +96,11 @@ public final class World {
     public final Map<String, Outcome> seenOnlyBy = new TreeMap<>();
     /** Conditions of a single name. */
     public final Map<TargetId, Outcome> truthAt = new TreeMap<>();
+
+    /** CDNs that answer slowly, with the time of a probe. */
+    public final Map<CdnId, Duration> slow = new TreeMap<>();
+    /** CDNs at which every so many probes one fails. Its repetition passes. */
+    public final Map<CdnId, Integer> failsEvery = new TreeMap<>();
 
     public final List<String> silent = new ArrayList<>();
     public final Map<String, Report.Control> controls = new TreeMap<>();
@@ -280,6 +290,20 @@ public final class World {
         reload(Specs.from(spec).names(names.values()));
     }
 
+    /** Changes every name. The vantages probe its new targets, which work. */
+    World withNames(UnaryOperator<NameSpecBuilder> change) {
+        SpecBuilder next = Specs.from(spec);
+        spec.names().values().forEach(name -> next.name(change.apply(Specs.from(name))));
+        reload(next);
+        spec.cdns().keySet().forEach(cdn -> truth.putIfAbsent(cdn, new Outcome.Pass()));
+        return this;
+    }
+
+    /** An operator's claim for the next hour. */
+    Intervention.Claim claim() {
+        return new Intervention.Claim("operator", "maintenance", now, now.plus(Duration.ofHours(1)), new TreeSet<>());
+    }
+
     /** Adds or replaces a CDN. */
     public World with(CdnSpecBuilder cdn) {
         reload(Specs.from(spec).cdn(cdn));
@@ -401,10 +425,15 @@ public final class World {
         Outcome everywhere = truthAt.getOrDefault(target, truth.getOrDefault(target.cdn(), new Outcome.Pass()));
         Outcome outcome = seenOnlyBy.getOrDefault(vantage + " " + target.cdn(), everywhere);
         TreeMap<TargetId, CheckTally> mine = tallies.computeIfAbsent(vantage, id -> new TreeMap<>());
+        Integer every = failsEvery.get(target.cdn());
+        Outcome first = every != null && sequence % every == 0 ? new Outcome.Fail(FailureClass.STATUS) : outcome;
+        PhaseDurations took = Optional.ofNullable(slow.get(target.cdn()))
+                .map(time -> new PhaseDurations(0, 0, 0, 0, (int) time.toMillis() * 1_000))
+                .orElse(QUICK);
         CheckTally tally = mine.getOrDefault(target, CheckTally.EMPTY)
-                .next(new ProbeResult(check, ProbeResult.Turn.INTERVAL, outcome, QUICK, ""));
-        if (outcome instanceof Outcome.Fail) {
-            tally = tally.next(new ProbeResult(check, ProbeResult.Turn.CONFIRMATION, outcome, QUICK, ""));
+                .next(new ProbeResult(check, ProbeResult.Turn.INTERVAL, first, took, ""));
+        if (first instanceof Outcome.Fail) {
+            tally = tally.next(new ProbeResult(check, ProbeResult.Turn.CONFIRMATION, outcome, took, ""));
         }
         mine.put(target, tally);
         return new Observation(check, tally, Duration.ZERO);
