@@ -173,7 +173,13 @@ public final class TargetComparison {
         if (short999 >= GAIN_MIN && left.trimmed().exceeds(left.cleanLimit(), 0.001)) {
             return true;
         }
-        return left.latencyFactor() > LATENCY_LIMIT && muchFaster(left, taken);
+        return left.latencyFactor() > LATENCY_LIMIT && muchFaster(left, taken) && !failsMore(taken, left);
+    }
+
+    /** A slow answer is better than an error. A new fault shows in the present probes first, a small one in the longer period. */
+    private static boolean failsMore(Evidence taken, Evidence left) {
+        return taken.present().ratio() - left.present().ratio() >= GAIN_MIN
+                || taken.fresh().ratio() - left.fresh().ratio() >= GAIN_MIN;
     }
 
     private static boolean muchFaster(Evidence left, Evidence taken) {

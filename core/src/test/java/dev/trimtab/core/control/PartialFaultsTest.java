@@ -1,0 +1,25 @@
+package dev.trimtab.core.control;
+
+import static dev.trimtab.core.control.World.A;
+import static dev.trimtab.core.control.World.B;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+
+/** Targets that are slow or fail some requests, from the probes to the records. */
+class PartialFaultsTest {
+
+    @Test
+    void users_do_not_leave_a_slow_edge_for_one_that_fails_requests() {
+        World world = new World().run(Duration.ofSeconds(30));
+        world.failsEvery.put(B, 6);
+        world.run(Duration.ofSeconds(7));
+        world.slow.put(A, Duration.ofMillis(300));
+        world.run(Duration.ofMinutes(3));
+
+        assertThat(world.provider.applied())
+                .allSatisfy(written -> assertThat(written.shares().of(B)).isLessThanOrEqualTo(5_000));
+        assertThat(world.published().of(B)).isEqualTo(2_500);
+    }
+}
