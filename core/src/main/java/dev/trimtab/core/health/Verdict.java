@@ -123,6 +123,12 @@ public record Verdict(
                 && reason.equals(other.reason);
     }
 
+    /** Whether it is DEGRADED because it is slow. */
+    public boolean slowOnly() {
+        return state == State.DEGRADED
+                && cause.filter(FailureClass.LATENCY::equals).isPresent();
+    }
+
     /** The same target, assumed to be healthy. */
     public Verdict assumedHealthy() {
         return state == State.HEALTHY

@@ -267,7 +267,7 @@ final class Departures {
                     if (ending || gains(region, cdn) || joins(cdn)) {
                         int most = ending ? endingBp(cdn) : reducedBp(cdn);
                         List<List<CdnId>> to = ranked(
-                                other -> situation.rested(region, other)
+                                other -> returns.mayRelieve(region, cdn, other)
                                         && usable(other)
                                         && situation.edge(other)
                                         && (ending
@@ -476,7 +476,7 @@ final class Departures {
                 .cdns()
                 .filter(to -> !to.equals(cdn)
                         && situation.edge(to)
-                        && situation.rested(where, to)
+                        && returns.mayRelieve(where, cdn, to)
                         && situation.verdict(where, to).state().usable());
     }
 

@@ -174,6 +174,20 @@ final class ReturnConditions {
                                 && TargetComparison.likelyGain(verdict, situation.verdict(region, cdn)));
     }
 
+    /**
+     * Whether a CDN may take users of one that fails partly: after its hold-down, or when it has worked for as long and is only
+     * slow. A slow CDN never completes a hold-down, but its answers are better than errors.
+     */
+    boolean mayRelieve(RegionId region, CdnId from, CdnId to) {
+        Verdict verdict = situation.verdict(region, to);
+        Duration holdDown = situation.standing(region, to).relapses().holdDown(failback, now);
+        return situation.rested(region, to)
+                || (verdict.slowOnly()
+                        && !fails(verdict, CLEAN_ALPHA)
+                        && !now.isBefore(verdict.sameUseSince().plus(holdDown))
+                        && TargetComparison.likelyGain(situation.verdict(region, from), verdict));
+    }
+
     /** Whether health and latency of a CDN allow more users. */
     boolean works(RegionId region, CdnId cdn) {
         Verdict verdict = situation.verdict(region, cdn);

@@ -10,7 +10,6 @@ import dev.trimtab.core.plan.Move;
 import dev.trimtab.core.plan.ShareDivision;
 import dev.trimtab.core.safety.SafetyContext.ProviderProgress;
 import dev.trimtab.core.spec.CdnKind;
-import dev.trimtab.core.spec.FailureClass;
 import dev.trimtab.core.spec.TargetSpec;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -148,7 +147,7 @@ final class ChangeRules {
         }
         boolean forFault = input.move() == Move.OPERATOR
                 || input.move() == Move.FIRST
-                || (input.move() == Move.ESCAPE && leaves(input, verdict -> !slowOnly(verdict)));
+                || (input.move() == Move.ESCAPE && leaves(input, verdict -> !verdict.slowOnly()));
         int limit = forFault
                 ? input.name().limits().changesPerHour()
                 : input.name().limits().changesPerHourForReturns();
@@ -170,11 +169,6 @@ final class ChangeRules {
                 .map(TargetSpec::cdn)
                 .filter(cdn -> input.spec().cdn(cdn).kind() == CdnKind.STATIC)
                 .anyMatch(cdn -> input.regionsLeaving(cdn).findAny().isPresent());
-    }
-
-    private static boolean slowOnly(Verdict verdict) {
-        return verdict.state() == Verdict.State.DEGRADED
-                && verdict.cause().filter(FailureClass.LATENCY::equals).isPresent();
     }
 
     /** Whether a target loses share in a region where its verdict matches. */
