@@ -436,15 +436,15 @@ final class Departures {
     /**
      * The largest share of a partly failing target: at least half of its configured share, or a small one when many
      * requests fail. Each step may move twice the share moved so far: the other CDN has carried that, and is still
-     * better.
+     * better. Without a share to divide, all users leave when many requests fail, and none before.
      */
     private int reducedBp(CdnId cdn) {
+        boolean large = alternatives(region, cdn).anyMatch(to -> TargetComparison.large(verdict(cdn), verdict(to)));
         if (situation.division() == ShareDivision.ONE_OF || situation.weight(region, cdn) == 0) {
-            return heldBp(cdn);
+            return large ? 0 : heldBp(cdn);
         }
         int configured = situation.configuredBp(region, cdn);
         int step = Math.max(failback().stepMaxBp(), STEP_TIMES * (configured - heldBp(cdn)));
-        boolean large = alternatives(region, cdn).anyMatch(to -> TargetComparison.large(verdict(cdn), verdict(to)));
         int least = large ? Math.min(failback().firstStepBp(), configured / 2) : configured / 2;
         return Math.max(Math.min(least, heldBp(cdn)), heldBp(cdn) - step);
     }

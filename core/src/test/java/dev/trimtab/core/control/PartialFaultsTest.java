@@ -2,8 +2,13 @@ package dev.trimtab.core.control;
 
 import static dev.trimtab.core.control.World.A;
 import static dev.trimtab.core.control.World.B;
+import static dev.trimtab.core.control.World.C;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.trimtab.core.name.CdnId;
+import dev.trimtab.core.records.Capabilities;
+import dev.trimtab.core.spec.FailureClass;
+import dev.trimtab.fake.FakeDnsProvider;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
@@ -40,5 +45,51 @@ class PartialFaultsTest {
                 .extracting(written -> written.shares().of(A))
                 .as("and they stay there")
                 .isSorted();
+    }
+
+    @Test
+    void at_a_provider_with_one_answer_users_leave_an_edge_that_fails_a_quarter_of_the_requests() {
+        World world = withOneAnswer();
+        world.run(Duration.ofSeconds(10));
+        assertThat(world.published().of(A)).isEqualTo(10_000);
+
+        world.failsEvery.put(A, 3);
+        world.run(Duration.ofMinutes(4));
+        assertThat(world.published().of(B)).isEqualTo(10_000);
+        assertThat(world.writes()).isEqualTo(2);
+
+        world.failsEvery.remove(A);
+        world.run(Duration.ofMinutes(8));
+        assertThat(world.published().of(A)).isEqualTo(10_000);
+        assertThat(world.writes()).isEqualTo(3);
+    }
+
+    @Test
+    void users_leave_a_standby_that_fails_some_requests_for_another_standby() {
+        CdnId second = new CdnId("edge-d");
+        World world = new World()
+                .withNames(name -> name.target(C, 0).target(second, 0))
+                .run(Duration.ofSeconds(10));
+        world.fail(A, FailureClass.STATUS);
+        world.fail(B, FailureClass.TIMEOUT);
+        world.run(Duration.ofSeconds(10));
+        assertThat(world.published().of(C)).isEqualTo(10_000);
+
+        world.failsEvery.put(C, 3);
+        world.run(Duration.ofMinutes(4));
+
+        assertThat(world.published().of(second)).isEqualTo(10_000);
+    }
+
+    private static World withOneAnswer() {
+        Capabilities exact = FakeDnsProvider.EXACT;
+        return new World(new Capabilities(
+                Capabilities.Weights.ONE_OF,
+                exact.weightSteps(),
+                exact.compareAndSet(),
+                true,
+                false,
+                exact.types(),
+                Duration.ZERO));
     }
 }
