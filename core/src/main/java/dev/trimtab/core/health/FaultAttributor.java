@@ -112,8 +112,8 @@ final class FaultAttributor {
                 edges.stream().filter(TargetEvaluation::failsInWindow).toList();
         // Where one edge works, users are served better there, whatever is wrong with the origin.
         boolean oneWorks = edges.stream()
-                .anyMatch(other -> other.state() == Verdict.State.HEALTHY
-                        && other.evidence().last().failed() == 0);
+                .anyMatch(other ->
+                        !other.downOrPartlyFailing() && other.evidence().last().failed() == 0);
         if (oneWorks || failing.size() < Math.min(SHARED_FAULT_TARGETS_MIN, edges.size())) {
             return false;
         }

@@ -3,6 +3,7 @@ package dev.trimtab.core.control;
 import static dev.trimtab.core.control.World.A;
 import static dev.trimtab.core.control.World.B;
 import static dev.trimtab.core.control.World.C;
+import static dev.trimtab.core.control.World.ORIGIN;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimtab.core.name.CdnId;
@@ -10,6 +11,7 @@ import dev.trimtab.core.records.Capabilities;
 import dev.trimtab.core.spec.FailureClass;
 import dev.trimtab.fake.FakeDnsProvider;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Targets that are slow or fail some requests, from the probes to the records. */
@@ -79,6 +81,18 @@ class PartialFaultsTest {
         world.run(Duration.ofMinutes(4));
 
         assertThat(world.published().of(second)).isEqualTo(10_000);
+    }
+
+    @Test
+    void users_leave_dead_edges_for_a_slow_one_although_the_origin_fails_its_probes() {
+        World world = new World().withNames(name -> name.target(C, 50)).run(Duration.ofSeconds(30));
+        world.slow.put(C, Duration.ofMillis(60));
+        world.run(Duration.ofSeconds(10));
+
+        List.of(A, B, ORIGIN).forEach(cdn -> world.fail(cdn, FailureClass.STATUS));
+        world.run(Duration.ofSeconds(30));
+
+        assertThat(world.published().of(C)).isEqualTo(10_000);
     }
 
     private static World withOneAnswer() {
