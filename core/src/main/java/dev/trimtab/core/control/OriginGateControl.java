@@ -174,7 +174,7 @@ final class OriginGateControl {
     private boolean proven(RoundView round, CdnId cdn, Instant opened) {
         return needing(round, cdn)
                 .anyMatch(seen -> probedSince(opened, seen.spec().detect(), round)
-                        && seen.states(cdn).contains(Verdict.State.HEALTHY));
+                        && seen.states(cdn).stream().anyMatch(Verdict.State::usable));
     }
 
     /** Whether every agent has started a probe after the gate opened, and has its result. */

@@ -385,6 +385,18 @@ class GateTest {
                 .isTrue();
     }
 
+    @Test
+    void a_slow_origin_gets_users_of_dead_edges_after_its_gate_opened() {
+        World world = gated();
+        world.slow.put(ORIGIN, Duration.ofMillis(60));
+        world.run(Duration.ofSeconds(10));
+
+        bothEdges(world);
+        world.run(Duration.ofSeconds(25));
+
+        assertThat(world.published().of(ORIGIN)).isEqualTo(1_800);
+    }
+
     private static OriginGate.Observation withEvidence(
             boolean wanted, boolean carries, boolean proven, OriginGate.@Nullable Answer answer) {
         return new OriginGate.Observation(
