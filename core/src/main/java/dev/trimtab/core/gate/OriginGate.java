@@ -105,15 +105,11 @@ public sealed interface OriginGate {
 
         @Override
         public Step next(Observation observation, String token, Instant now) {
-            if (observation.carries()) {
-                // Users are sent there already: by a pin, or by the plan of an earlier leader.
-                return Step.still(new Open(now, token, Optional.empty()));
+            if ((observation.wanted() || observation.carries()) && Refusal.over(refusal, now)) {
+                return new Step(new Opening(now, now, token, Optional.empty()), Optional.of(Request.OPEN));
             }
-            boolean may = refusal.map(last -> ClockSkewGuard.over(last.at().plus(RETRY_AFTER), RETRY_AFTER, now))
-                    .orElse(true);
-            return observation.wanted() && may
-                    ? new Step(new Opening(now, now, token, Optional.empty()), Optional.of(Request.OPEN))
-                    : Step.still(this);
+            // An operator who pins users there in spite of a refusal has opened it by hand.
+            return Step.still(observation.carries() ? new Open(now, token, Optional.empty()) : this);
         }
 
         @Override
@@ -129,7 +125,13 @@ public sealed interface OriginGate {
     }
 
     /** Why the gate did not open. */
-    record Refusal(String reason, Instant at) {}
+    record Refusal(String reason, Instant at) {
+        /** Whether the gate may be asked to open again. */
+        private static boolean over(Optional<Refusal> refusal, Instant now) {
+            return refusal.map(last -> ClockSkewGuard.over(last.at().plus(RETRY_AFTER), RETRY_AFTER, now))
+                    .orElse(true);
+        }
+    }
 
     /**
      * The gate was requested to open.

@@ -397,6 +397,27 @@ class GateTest {
         assertThat(world.published().of(ORIGIN)).isEqualTo(1_800);
     }
 
+    @Test
+    void a_pin_to_the_origin_opens_its_gate() {
+        World world = gated().run(OriginGate.RETRY_AFTER);
+
+        pinToOrigin(world);
+
+        assertThat(world.gate.isOpen()).isTrue();
+    }
+
+    @Test
+    void a_gate_that_refuses_to_open_for_a_pin_is_not_asked_in_every_round() {
+        World world = gated().run(OriginGate.RETRY_AFTER);
+        world.gate.behaves(Manner.REFUSES);
+        List<OriginGate.Request> before = world.gate.asked();
+
+        pinToOrigin(world);
+        world.run(Duration.ofSeconds(30));
+
+        assertThat(since(before, world)).containsExactly(OriginGate.Request.OPEN);
+    }
+
     private static OriginGate.Observation withEvidence(
             boolean wanted, boolean carries, boolean proven, OriginGate.@Nullable Answer answer) {
         return new OriginGate.Observation(
