@@ -124,7 +124,7 @@ public final class Reconciler {
         Decider.Outcome outcome = state.recordsRead()
                 ? decide(state, asked(state, input, situation, alone))
                 : new Decider.Outcome(waitForRecords(state, input), Optional.empty(), situation);
-        return new Candidate(state, input, situation, outcome, originsToOpen(situation));
+        return new Candidate(state, input, situation, outcome, originsToOpen(outcome.situation()));
     }
 
     private static Decider.Outcome decide(NameState state, Decider.Input asked) {

@@ -107,7 +107,8 @@ public final class Decider {
             return all.decide();
         }
         Decider rest = new Decider(input.with(input.situation().with(all.inForce())));
-        rest.heldIntervention = all.heldIntervention;
+        rest.heldIntervention =
+                all.heldIntervention.map(held -> new Outcome(held.decision(), held.moves(), rest.situation));
         return rest.decide();
     }
 

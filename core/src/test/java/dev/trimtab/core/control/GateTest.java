@@ -418,6 +418,37 @@ class GateTest {
         assertThat(since(before, world)).containsExactly(OriginGate.Request.OPEN);
     }
 
+    @Test
+    void a_pin_that_a_safety_rule_holds_does_not_keep_the_gate_closed_in_a_failover() {
+        World world = gated();
+        world.interventions()
+                .put(new Intervention.Freeze("f1", Optional.empty(), Intervention.Freeze.Scope.WRITES, world.claim()));
+        world.interventions()
+                .put(new Intervention.Pin(
+                        "p1", World.WWW, Optional.empty(), Shares.inProportion(Map.of(A, 1L)), world.claim()));
+        world.run(Duration.ofSeconds(1));
+        bothEdges(world);
+        world.run(Duration.ofSeconds(10));
+
+        world.interventions().end("f1", world.now);
+        world.run(Duration.ofSeconds(25));
+
+        assertThat(world.published().of(ORIGIN)).isEqualTo(1_800);
+    }
+
+    @Test
+    void a_pin_that_a_safety_rule_holds_opens_no_gate() {
+        World world = gated();
+
+        world.interventions()
+                .put(new Intervention.Pin(
+                        "p1", World.WWW, Optional.empty(), Shares.inProportion(Map.of(ORIGIN, 1L)), world.claim()));
+        world.run(Duration.ofSeconds(10));
+
+        assertThat(world.published().of(ORIGIN)).isZero();
+        assertThat(world.gate.asked()).doesNotContain(OriginGate.Request.OPEN);
+    }
+
     private static OriginGate.Observation withEvidence(
             boolean wanted, boolean carries, boolean proven, OriginGate.@Nullable Answer answer) {
         return new OriginGate.Observation(
