@@ -227,7 +227,7 @@ public sealed interface OriginGate {
     record Closing(Instant askedAt, String token, Optional<Refusal> refusal) implements OriginGate {
         @Override
         public Step next(Observation observation, String fresh, Instant now) {
-            boolean neededAgain = observation.wanted() && refusal.isEmpty();
+            boolean neededAgain = observation.wanted() && Refusal.over(refusal, now);
             if (observation.carries() || neededAgain) {
                 return new Step(new Opening(now, now, fresh, Optional.empty()), Optional.of(Request.OPEN));
             }

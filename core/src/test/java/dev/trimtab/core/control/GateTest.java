@@ -449,6 +449,20 @@ class GateTest {
         assertThat(world.gate.asked()).doesNotContain(OriginGate.Request.OPEN);
     }
 
+    @Test
+    void a_gate_that_did_not_open_is_asked_again_although_it_never_confirms_that_it_closed() {
+        World world = gated();
+        world.gate.behaves(Manner.BREAKS);
+        bothEdges(world);
+        world.run(OriginGate.ANSWER_MAX.plusSeconds(20));
+        List<OriginGate.Request> before = world.gate.asked();
+        assertThat(before).endsWith(OriginGate.Request.CLOSE);
+
+        world.run(OriginGate.RETRY_AFTER);
+
+        assertThat(since(before, world)).contains(OriginGate.Request.OPEN);
+    }
+
     private static OriginGate.Observation withEvidence(
             boolean wanted, boolean carries, boolean proven, OriginGate.@Nullable Answer answer) {
         return new OriginGate.Observation(
