@@ -1,5 +1,6 @@
 package dev.trimtab.core.plan;
 
+import dev.trimtab.core.health.Verdict;
 import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.name.Shares;
@@ -45,9 +46,13 @@ public final class CapacityLimits {
     /** Shares are whole basis points, so a plan that fills a limit may exceed it by half of one. */
     private static final double ROUNDING_BP = 0.5;
 
+    /** Assumed for a dead CDN that reports less, unless its cache is configured. */
+    private static final double USUAL_HIT_RATIO = 0.9;
+
     private final Spec spec;
     private final NameSpec name;
     private final LoadSignals signals;
+    private final SortedMap<RegionId, SortedMap<CdnId, Verdict>> verdicts;
     private final boolean demandMoves;
     private final List<Limit> limits = new ArrayList<>();
 
@@ -118,12 +123,14 @@ public final class CapacityLimits {
             NameSpec name,
             List<RegionId> regions,
             LoadSignals signals,
+            SortedMap<RegionId, SortedMap<CdnId, Verdict>> verdicts,
             TargetStates targetStates,
             Optional<Plan> current,
             Instant now) {
         this.spec = spec;
         this.name = name;
         this.signals = signals;
+        this.verdicts = verdicts;
         this.demandMoves = signals.demand() != LoadSignals.NONE.demand()
                 || !signals.totalRps().isEmpty();
         TreeMap<RegionId, SortedMap<CdnId, Double>> misses = new TreeMap<>();
@@ -360,10 +367,22 @@ public final class CapacityLimits {
                             .allMatch(shares -> shares.of(cdn.id()) == 0);
             signals.hitRatioOf(cdn.id())
                     .filter(ratio -> !idle || cdn.cache().isEmpty())
+                    .map(ratio -> dead(region, cdn.id()) ? Math.max(ratio, usualHitRatio(cdn)) : ratio)
                     .or(() -> cdn.cache().map(cache -> hitRatio(cache, region, cdn.id(), targetStates, current, now)))
                     .ifPresent(ratio -> misses.put(cdn.id(), 1 - ratio));
         }
         return misses;
+    }
+
+    /** The errors of a dead CDN lower its hit ratio, but they are no requests to the origin. */
+    private boolean dead(RegionId region, CdnId cdn) {
+        Verdict verdict =
+                verdicts.getOrDefault(region, Collections.emptySortedMap()).get(cdn);
+        return verdict != null && verdict.state() == Verdict.State.UNHEALTHY;
+    }
+
+    private static double usualHitRatio(CdnSpec cdn) {
+        return cdn.cache().map(CdnSpec.Cache::warm).orElse(USUAL_HIT_RATIO);
     }
 
     /** The expected hit ratio: it rises with the time and the share that the CDN has served. */

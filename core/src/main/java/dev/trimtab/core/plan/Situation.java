@@ -388,6 +388,6 @@ public record Situation(
     }
 
     public CapacityLimits limits() {
-        return new CapacityLimits(spec, name, regions, signals, targetStates, current, now);
+        return new CapacityLimits(spec, name, regions, signals, verdicts, targetStates, current, now);
     }
 }

@@ -65,6 +65,7 @@ final class FullCdns {
                 name.spec(),
                 name.regions(),
                 round.signals(),
+                name.verdicts(),
                 name.targetStates(),
                 name.publication().map(Publication::plan),
                 round.at());
