@@ -34,7 +34,7 @@ final class DrainCommand extends InterventionCommand {
 
     @Option(
             names = "--last-resort",
-            description = "Send users to the drained CDN again if every other target becomes UNHEALTHY after the drain"
+            description = "Send users to the drained CDN again if the last other edge becomes UNHEALTHY after the drain"
                     + " began and probes show that the drained CDN works.")
     boolean lastResort;
 

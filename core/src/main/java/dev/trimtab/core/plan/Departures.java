@@ -402,8 +402,8 @@ final class Departures {
 
     /**
      * Whether a drained CDN may keep or get users as a last resort: every drain of it allows that, the CDN is healthy,
-     * and every other edge became unhealthy after the drain began. The operator knew about an edge that was unhealthy
-     * before.
+     * and every edge that is not drained is unhealthy, one of them only since the drain began. The operator knew about
+     * those that were unhealthy before.
      */
     boolean lastResort(CdnId drained) {
         Optional<Instant> began = situation
@@ -416,15 +416,14 @@ final class Departures {
                 .map(drain -> drain.claim().since());
         List<Verdict> others = situation
                 .cdns()
-                .filter(cdn -> !cdn.equals(drained) && situation.edge(cdn))
+                .filter(cdn ->
+                        situation.edge(cdn) && situation.drain(region, cdn).isEmpty())
                 .map(this::verdict)
                 .toList();
         return began.isPresent()
                 && verdict(drained).state() == Verdict.State.HEALTHY
-                && !others.isEmpty()
-                && others.stream()
-                        .allMatch(verdict -> verdict.state() == Verdict.State.UNHEALTHY
-                                && verdict.since().isAfter(began.get()));
+                && others.stream().allMatch(verdict -> verdict.state() == Verdict.State.UNHEALTHY)
+                && others.stream().anyMatch(verdict -> verdict.since().isAfter(began.get()));
     }
 
     /** The largest share of a CDN whose contract ends. */
