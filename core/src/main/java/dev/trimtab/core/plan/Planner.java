@@ -329,10 +329,32 @@ public final class Planner {
                 early.add(region);
             }
         }
-        Plan plan = !left.isEmpty() && situation.name().automation() == Automation.RECOMMEND
-                ? base.inWholeParts(allocation.plan())
+        Plan plan = situation.name().automation() == Automation.RECOMMEND
+                ? forApproval(base, allocation.plan(), leaving, left)
                 : allocation.plan();
         return Proposal.of(situation, why, base, plan, false).map(moves -> moves.withEarly(early));
+    }
+
+    /** Moves that a limit shortens go in whole parts. In regions with room for all who leave, all of them go. */
+    private Plan forApproval(Plan base, Plan plan, List<Allocation.Users> leaving, List<Allocation.Users> left) {
+        List<RegionId> limited = left.stream()
+                .filter(users -> !users.to().isEmpty())
+                .map(Allocation.Users::region)
+                .toList();
+        if (limited.isEmpty()) {
+            return plan;
+        }
+        TreeMap<RegionId, Shares> shares = new TreeMap<>(base.shares());
+        leaving.stream()
+                .map(Allocation.Users::region)
+                .filter(region -> !limited.contains(region))
+                .forEach(region -> shares.put(region, plan.in(region)));
+        Plan whole = new Plan(base.name(), shares, new TreeMap<>());
+        // They may need the room that the other moves free.
+        boolean fits = limits.fit(CapacityLimits.basisPoints(base), CapacityLimits.basisPoints(whole), situation.use())
+                        .part()
+                == 1;
+        return (fits ? whole : base).inWholeParts(plan);
     }
 
     /** Where all users move or none, a working edge with too little capacity is better than a dead one. */
