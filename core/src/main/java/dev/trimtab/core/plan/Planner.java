@@ -1,6 +1,7 @@
 package dev.trimtab.core.plan;
 
 import dev.trimtab.core.health.Verdict;
+import dev.trimtab.core.intervention.Intervention;
 import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.name.Shares;
@@ -283,8 +284,12 @@ public final class Planner {
             }
         }
         // A drain moves users of other regions only where automation may.
-        boolean alone =
-                why == Why.RELIEF || (why == Why.OPERATOR && situation.name().automation() != Automation.AUTO);
+        boolean automatic = situation.name().automation() == Automation.AUTO
+                && situation
+                        .interventions()
+                        .freezeOf(situation.name().name(), Intervention.Freeze.Scope.EVERYTHING)
+                        .isEmpty();
+        boolean alone = why == Why.RELIEF || (why == Why.OPERATOR && !automatic);
         Departures.Recovered recovered = why == Why.FAILOVER ? Departures.Recovered.ANY : Departures.Recovered.ALLOWED;
         List<Allocation.Users> left = alone
                 ? allocation.move(leaving)

@@ -6,6 +6,7 @@ import static dev.trimtab.core.control.World.ORIGIN;
 import static dev.trimtab.core.control.World.WWW;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.trimtab.builder.Specs;
 import dev.trimtab.core.intervention.Intervention;
 import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.RegionId;
@@ -16,8 +17,10 @@ import dev.trimtab.core.spec.Automation;
 import dev.trimtab.core.spec.FailureClass;
 import dev.trimtab.core.spec.NameSpec;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
@@ -73,6 +76,27 @@ class OperatorInOneRegionTest {
         assertThat(published(RegionId.DEFAULT).of(A)).isZero();
         assertThat(published(EU).of(ORIGIN)).isZero();
         assertThat(world.view().decision().move()).isEqualTo(Move.OPERATOR);
+    }
+
+    @Test
+    void during_a_freeze_a_drain_moves_no_users_of_another_region_to_make_room() {
+        RegionId asia = new RegionId("asia");
+        world.with(asia, 5_000, List.of("sin", "hkg"))
+                .with(RegionId.DEFAULT, 5_000, List.of())
+                .withNames(name -> name.regions(List.of(RegionId.DEFAULT, asia))
+                        .targets(List.of())
+                        .target(A, 50)
+                        .target(B, 50))
+                .with(Specs.edge(B).maxShareBp(5_500).headroomBp(0))
+                .run(Duration.ofSeconds(10));
+        freeze();
+
+        world.interventions()
+                .put(new Intervention.Drain("d1", A, new TreeSet<>(), new TreeSet<>(Set.of(asia)), claim()));
+        world.run(Duration.ofSeconds(10));
+
+        assertThat(published(asia).of(A)).isLessThan(5_000);
+        assertThat(published(RegionId.DEFAULT).of(B)).isEqualTo(5_000);
     }
 
     /** Both regions are published, Europe on A only, and the name has this mode. */
