@@ -369,12 +369,13 @@ public final class Planner {
         }
         List<Allocation.Users> stay = new ArrayList<>();
         for (Allocation.Users users : left) {
-            boolean edge = !users.to().isEmpty()
-                    && situation.edge(users.to().getFirst().getFirst());
-            if (edge) {
-                allocation.force(List.of(users), new TreeMap<>());
-            } else {
+            List<List<CdnId>> edges = Allocation.without(users.to(), cdn -> !situation.edge(cdn));
+            if (edges.isEmpty()) {
                 stay.add(users);
+            } else {
+                allocation.force(
+                        List.of(new Allocation.Users(users.region(), users.from(), users.bp(), edges)),
+                        new TreeMap<>());
             }
         }
         return stay;

@@ -6,6 +6,7 @@ import static dev.trimtab.core.control.World.C;
 import static dev.trimtab.core.control.World.ORIGIN;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.trimtab.builder.Specs;
 import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.records.Capabilities;
 import dev.trimtab.core.spec.FailureClass;
@@ -93,6 +94,21 @@ class PartialFaultsTest {
         world.run(Duration.ofSeconds(30));
 
         assertThat(world.published().of(C)).isEqualTo(10_000);
+    }
+
+    @Test
+    void with_one_answer_users_leave_a_dead_edge_for_a_slow_one_that_is_too_small_when_the_origin_is_too() {
+        World world = withOneAnswer().with(Specs.edge(B).maxShareBp(6_000)).run(Duration.ofSeconds(30));
+        world.fail(B, FailureClass.STATUS);
+        world.run(Duration.ofSeconds(10));
+        world.repair(B);
+        world.slow.put(B, Duration.ofMillis(60));
+        world.run(Duration.ofSeconds(30));
+
+        world.fail(A, FailureClass.STATUS);
+        world.run(Duration.ofSeconds(30));
+
+        assertThat(world.published().of(B)).isEqualTo(10_000);
     }
 
     private static World withOneAnswer() {
