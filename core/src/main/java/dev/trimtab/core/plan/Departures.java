@@ -270,6 +270,9 @@ final class Departures {
                                 other -> returns.mayRelieve(region, cdn, other)
                                         && usable(other)
                                         && situation.edge(other)
+                                        && !(verdict(cdn).slowOnly()
+                                                && SignalGate.errors(situation, other)
+                                                        .isPresent())
                                         && (ending
                                                 || TargetComparison.gains(verdict(cdn), verdict(other))
                                                 || TargetComparison.likelyGain(verdict(cdn), verdict(other))),

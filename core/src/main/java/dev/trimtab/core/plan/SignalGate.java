@@ -45,7 +45,8 @@ final class SignalGate {
                 : Stream.empty();
     }
 
-    private static Optional<String> errors(Situation situation, CdnId cdn) {
+    /** Says so if too many requests of users fail at the CDN. That also holds a move for latency. */
+    static Optional<String> errors(Situation situation, CdnId cdn) {
         return situation
                 .signals()
                 .tooManyErrorsBp(situation.cdn(cdn))

@@ -6,10 +6,14 @@ import static dev.trimtab.core.control.World.C;
 import static dev.trimtab.core.control.World.ORIGIN;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.trimtab.builder.CdnSpecBuilder;
 import dev.trimtab.builder.Specs;
 import dev.trimtab.core.name.CdnId;
+import dev.trimtab.core.observe.LoadSignals;
+import dev.trimtab.core.observe.Reading;
 import dev.trimtab.core.records.Capabilities;
 import dev.trimtab.core.spec.FailureClass;
+import dev.trimtab.core.spec.Measure;
 import dev.trimtab.fake.FakeDnsProvider;
 import java.time.Duration;
 import java.util.List;
@@ -109,6 +113,21 @@ class PartialFaultsTest {
         world.run(Duration.ofSeconds(30));
 
         assertThat(world.published().of(B)).isEqualTo(10_000);
+    }
+
+    @Test
+    void users_do_not_leave_a_slow_edge_for_one_whose_signal_shows_errors() {
+        CdnSpecBuilder measured = Specs.edge(B).signals(Measure.ERROR_RATIO);
+        World world = new World().with(measured).run(Duration.ofSeconds(30));
+        world.signals = LoadSignals.from(List.of(measured.build()), signal -> new Reading.Known(0.3));
+
+        world.slow.put(A, Duration.ofMillis(300));
+        world.run(Duration.ofSeconds(30));
+        assertThat(world.published().of(B)).isEqualTo(5_000);
+
+        world.signals = LoadSignals.from(List.of(measured.build()), signal -> new Reading.Known(0));
+        world.run(Duration.ofSeconds(30));
+        assertThat(world.published().of(B)).isEqualTo(7_500);
     }
 
     private static World withOneAnswer() {
