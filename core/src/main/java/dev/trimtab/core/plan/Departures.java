@@ -120,9 +120,21 @@ final class Departures {
                                 .or(() -> awaited.map(edge -> cdn + " keeps " + Shares.percent(heldBp(cdn))
                                         + " until the next probe of " + edge + ", which comes before an origin ("
                                         + verdict(edge).proof().sentence(edge, cdn) + ")"))
-                                .orElse(cdn + " keeps " + Shares.percent(heldBp(cdn))
-                                        + ": no other target is clearly better"))
+                                .orElse(cdn + " keeps " + Shares.percent(heldBp(cdn)) + ": "
+                                        + excluded(verdict)
+                                                .map(other -> other + " works, but is drained or excluded")
+                                                .orElse("no other target is clearly better")))
                 : new Departure(new Allocation.Users(region, Optional.of(cdn), heldBp(cdn), to), "");
+    }
+
+    /** A target that would serve the users better, but may not take any. */
+    private Optional<CdnId> excluded(Verdict failing) {
+        return situation
+                .cdns()
+                .filter(cdn -> situation.drain(region, cdn).isPresent()
+                        || situation.barred(cdn).isPresent())
+                .filter(cdn -> TargetComparison.clearlyBetter(failing, verdict(cdn)))
+                .findFirst();
     }
 
     /** Whether a working edge lacks only its proof, and its next probe may still bring that. */

@@ -9,6 +9,7 @@ import dev.trimtab.core.intervention.Intervention;
 import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.spec.FailureClass;
 import java.time.Duration;
+import java.util.List;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
@@ -39,6 +40,20 @@ class LastResortTest {
         world.run(Duration.ofSeconds(10));
 
         assertThat(world.published().of(A)).isZero();
+    }
+
+    @Test
+    void without_a_last_resort_the_reason_says_that_the_working_edge_is_drained() {
+        World world = new World()
+                .withNames(name -> name.targets(List.of()).target(A, 50).target(B, 50))
+                .run(Duration.ofSeconds(10));
+        drain(world, B, false);
+
+        world.fail(A, FailureClass.STATUS);
+        world.run(Duration.ofSeconds(10));
+
+        assertThat(world.view().decision().because())
+                .contains("edge-a keeps 100 %: edge-b works, but is drained or excluded");
     }
 
     private static World threeEdges() {
