@@ -84,9 +84,10 @@ public final class PlanReasons {
                     reasons.add(cdn + " keeps " + Shares.percent(share) + ": " + verdict.reason());
                 }
             }
-            case HEALTHY, DEGRADED ->
-                situation.barred(cdn).ifPresent(why -> reasons.add(cdn + " gets no more share: " + why));
+            case HEALTHY, DEGRADED -> {}
         }
+        // A closed gate may be the reason why the probes fail.
+        situation.barred(cdn).ifPresent(why -> reasons.add(cdn + " gets no more share: " + why));
     }
 
     private void state(List<String> reasons, RegionId region, CdnId cdn) {

@@ -463,6 +463,20 @@ class GateTest {
         assertThat(since(before, world)).contains(OriginGate.Request.OPEN);
     }
 
+    @Test
+    void the_reasons_name_the_refusal_of_a_gate_that_keeps_probes_from_the_origin() {
+        World world = new World().with(origin(GATED));
+        world.fail(ORIGIN, FailureClass.CONNECT);
+        world.gate.behaves(Manner.REFUSES);
+        world.run(Duration.ofSeconds(10));
+
+        bothEdges(world);
+        world.run(Duration.ofSeconds(20));
+
+        assertThat(world.view().decision().wanted().orElseThrow().reasons().toString())
+                .contains("the gate did not open: not today");
+    }
+
     private static OriginGate.Observation withEvidence(
             boolean wanted, boolean carries, boolean proven, OriginGate.@Nullable Answer answer) {
         return new OriginGate.Observation(
