@@ -1,7 +1,6 @@
 package dev.trimtab.core.control;
 
 import dev.trimtab.core.health.Verdict;
-import dev.trimtab.core.intervention.Intervention;
 import dev.trimtab.core.intervention.Interventions;
 import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.RegionId;
@@ -23,8 +22,8 @@ import dev.trimtab.core.spec.TargetSpec;
 import dev.trimtab.core.sync.ProviderRecords;
 import dev.trimtab.core.sync.SyncStatus;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -37,9 +36,10 @@ final class PlanTakeover {
 
     private PlanTakeover() {}
 
-    /** Whether a provider holds this plan or a newer one, or may hold it after a write without an answer. */
+    /** Whether a provider holds this plan or a newer one, or may hold it during a write or after one without an answer. */
     static boolean delivered(ProviderRecords records, Generation plan) {
-        return records.newer()
+        return records.writing()
+                || records.newer()
                         .filter(found -> found.generation().compareTo(plan) >= 0)
                         .isPresent()
                 || records.statuses().values().stream()
@@ -49,12 +49,11 @@ final class PlanTakeover {
 
     /** The state after a decision that writes nothing. */
     static NameState next(NameState state, StepInput input) {
-        NameState known = withoutUndelivered(state, input);
         Generation own =
-                input.fence().isPresent() ? state.inherited() : known.memory().generation();
+                input.fence().isPresent() ? state.inherited() : state.memory().generation();
         Optional<Snapshot> newer =
                 input.records().newer().filter(found -> found.generation().compareTo(own) > 0);
-        return newer.map(found -> takeOver(known, found, input)).orElseGet(() -> renumbered(known, input));
+        return newer.map(found -> takeOver(state, found, input)).orElseGet(() -> renumbered(state, input));
     }
 
     /**
@@ -124,42 +123,47 @@ final class PlanTakeover {
      * next plan starts from the shares that are served now.
      */
     static NameState withoutUndelivered(NameState state, StepInput input) {
+        PlanStore.Memory memory = state.memory();
+        if (memory.publication().isEmpty()
+                || input.fence().isEmpty()
+                || input.records().writing()) {
+            return state;
+        }
+        Publication accepted = memory.publication().get();
         Collection<SyncStatus> statuses = input.records().statuses().values();
         for (SyncStatus status : statuses) {
-            if (status.inSync()) {
+            if (!lacks(status, accepted)) {
                 return state;
             }
         }
-        Optional<RecordSet> served =
-                statuses.stream().flatMap(status -> status.held().stream()).findFirst();
-        Optional<Publication> undelivered = state.memory()
-                .publication()
-                .filter(plan -> input.fence().isPresent()
-                        && served.isPresent()
-                        && statuses.stream().allMatch(status -> lacks(status, plan)));
-        if (undelivered.isEmpty()) {
+        // A provider that is further behind may still send users to a CDN that they have left at the others.
+        Optional<SyncStatus> newest = statuses.stream()
+                .filter(status -> status.held().isPresent())
+                .max(Comparator.comparing(SyncStatus::generation));
+        if (newest.isEmpty()) {
             return state;
         }
-        Plan accepted = undelivered.get().plan();
-        TreeMap<RegionId, Shares> shares = new TreeMap<>(accepted.shares());
-        shares.replaceAll((region, any) -> served.orElseThrow().shares(region));
-        Plan plan = new Plan(accepted.name(), shares, accepted.reasons());
-        boolean withdrawn = input.context()
-                        .unwritableProviders()
-                        .containsAll(input.name().providers())
-                || new Undelivered(plan, undelivered.get(), state.memory().targetStates(), input).outdated();
-        if (!withdrawn || plan.sameSharesAs(accepted)) {
+        RecordSet held = newest.get().held().orElseThrow();
+        TreeMap<RegionId, Shares> shares = new TreeMap<>(accepted.plan().shares());
+        shares.replaceAll((region, any) -> held.shares(region));
+        Plan served = new Plan(held.name(), shares, accepted.plan().reasons());
+        Instant heldAt = newest.get().acceptedAt();
+        Instant since = memory.changes().stream()
+                .filter(heldAt::isBefore)
+                .min(Comparator.naturalOrder())
+                .orElse(accepted.at());
+        boolean withdrawn =
+                input.context().unwritableProviders().containsAll(input.name().providers())
+                        || new Undelivered(served, heldAt, accepted, since, memory.targetStates(), input).outdated();
+        if (!withdrawn || served.sameSharesAs(accepted.plan())) {
             return state;
         }
-        PlanStore.Memory memory = state.memory();
-        Generation generation = memory.generation().next(input.fence().orElseThrow());
-        // It has changed nothing, so it does not count for the changes of the hour.
-        List<Instant> changes = new ArrayList<>(memory.changes());
-        changes.remove(undelivered.get().at());
+        Generation generation = memory.generation().next(input.fence().get());
         return state.with(new PlanStore.Memory(
-                Optional.of(new Publication(plan, generation, Move.REBALANCE, input.now())),
+                Optional.of(new Publication(served, generation, Move.REBALANCE, input.now())),
                 memory.targetStates(),
-                changes,
+                // The withdrawn plans have changed nothing, so they do not count for the changes of the hour.
+                memory.changes().stream().filter(since::isAfter).toList(),
                 memory.drift()));
     }
 
@@ -176,9 +180,15 @@ final class PlanTakeover {
                         && status.generation().compareTo(plan.generation()) < 0;
     }
 
-    /** All changes that wait for a write. Several plans may have been accepted, each on top of the one before. */
-    private record Undelivered(Plan served, Publication accepted, TargetStates states, StepInput input) {
-        /** Whether a failing or unproven target would gain users, or one would lose them for a reason that has passed. */
+    /**
+     * All changes that wait for a write. Several plans may have been accepted, each on top of the one before.
+     *
+     * @param heldAt when the provider accepted the served shares; after a restart, when they were read
+     * @param since when the first plan after that was accepted, or else the newest plan
+     */
+    private record Undelivered(
+            Plan served, Instant heldAt, Publication accepted, Instant since, TargetStates states, StepInput input) {
+        /** Whether a target would gain users although it got worse, or lose them for a reason that has passed. */
         boolean outdated() {
             boolean urgent = accepted.move() == Move.ESCAPE || accepted.move() == Move.OPERATOR;
             List<Verdict> losers = verdicts().filter(one -> gainedBp(one) < 0).toList();
@@ -187,25 +197,22 @@ final class PlanTakeover {
                             .allMatch(one -> mustLeave(one) || gainedBp(one) > -WHOLE_STEP_BP || makesRoom(one));
             return (urgent && !wanted)
                     || losers.stream().anyMatch(this::recovered)
-                    || verdicts().anyMatch(one -> gainedBp(one) > 0 && (failsUnexpectedly(one) || unproven(one)));
+                    || verdicts().anyMatch(one -> gainedBp(one) > 0 && worsened(one));
         }
 
-        /** Whether users would return to a target without a verdict. Reports on other names or regions say nothing about it. */
-        private boolean unproven(Verdict verdict) {
-            return accepted.move() == Move.RETURN
-                    && verdict.state() == Verdict.State.UNKNOWN
+        /**
+         * Whether it has begun to fail, or has lost its verdict. What was wrong with it before, the planner or the operator
+         * has accepted. That does not count for plans that were made before the served shares were known.
+         */
+        private boolean worsened(Verdict verdict) {
+            return !verdict.state().usable()
+                    && (verdict.since().isAfter(since) || !since.isAfter(heldAt))
                     && !sorryPage(verdict.target().cdn());
         }
 
-        /** Whether it works again since the newest plan. That plan may contain a failover, whatever its own reason is. */
+        /** Whether it works again. The plans may contain a failover, whatever the reason of the newest one is. */
         private boolean recovered(Verdict verdict) {
-            return verdict.state().usable() && !verdict.sameUseSince().isBefore(accepted.at()) && !mustLeave(verdict);
-        }
-
-        private boolean failsUnexpectedly(Verdict verdict) {
-            return pin(verdict)
-                    .map(pin -> pin.predatesFault(verdict))
-                    .orElse(verdict.state().fails());
+            return verdict.state().usable() && !verdict.sameUseSince().isBefore(since) && !mustLeave(verdict);
         }
 
         private boolean mustLeave(Verdict verdict) {
@@ -221,7 +228,7 @@ final class PlanTakeover {
             };
             return fault
                     || sorryPage(cdn)
-                    || pin(verdict).isPresent()
+                    || pinned(verdict.region())
                     || operators().drainOf(served.name(), verdict.region(), cdn).isPresent();
         }
 
@@ -234,10 +241,11 @@ final class PlanTakeover {
             return verdicts().anyMatch(other -> other.target().equals(verdict.target()) && gainedBp(other) > 0);
         }
 
-        private Optional<Intervention.Pin> pin(Verdict verdict) {
+        private boolean pinned(RegionId region) {
             return operators()
-                    .pinOf(served.name(), verdict.region())
-                    .filter(pin -> pin.shares().equals(accepted.plan().in(verdict.region())));
+                    .pinOf(served.name(), region)
+                    .filter(pin -> pin.shares().equals(accepted.plan().in(region)))
+                    .isPresent();
         }
 
         private Interventions operators() {

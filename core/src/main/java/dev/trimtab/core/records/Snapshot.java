@@ -10,7 +10,9 @@ import dev.trimtab.core.spec.Answer;
 import dev.trimtab.core.spec.NameSpec;
 import dev.trimtab.core.spec.TargetSpec;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,6 +20,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * The records that a provider holds for a name at one moment.
@@ -187,6 +190,24 @@ public record Snapshot(
             reasons.put(held.getKey(), List.of("taken from the records at the provider"));
         }
         return Optional.of(new Plan(spec.name(), shares, reasons));
+    }
+
+    /**
+     * The name with a target for each answer that belongs to none. Records do not say what the CDN of such an answer was called,
+     * so these are {@code removed-1}, {@code removed-2} and so on.
+     */
+    public NameSpec withRemovedTargets(NameSpec spec) {
+        List<TargetSpec> targets = new ArrayList<>(spec.targets());
+        Iterator<CdnId> unused = Stream.iterate(1, number -> number + 1)
+                .map(number -> new CdnId("removed-" + number))
+                .filter(cdn -> spec.target(cdn).isEmpty())
+                .iterator();
+        byRegion().values().stream().flatMap(List::stream).forEach(held -> {
+            if (targets.stream().noneMatch(target -> target.answer().equals(held.answer()))) {
+                targets.add(new TargetSpec(unused.next(), held.answer(), new TreeMap<>(), ""));
+            }
+        });
+        return spec.with(targets);
     }
 
     private static Optional<Shares> shares(NameSpec spec, List<HeldAnswer> answers) {

@@ -45,6 +45,12 @@ final class LaneState {
     private Instant watchedUntil = Instant.EPOCH;
 
     volatile Instant lastSyncAt = Instant.EPOCH;
+    /** The plan of the newest round. A sync for another one does not begin. */
+    volatile Generation wanted = Generation.NONE;
+
+    /** Whether a sync is under way that may write. */
+    volatile boolean writing;
+
     /** The newest plan that a sync has tried to write. */
     volatile Generation attempted = Generation.NONE;
     /** Records of ours that are newer than the plan of the last sync. */

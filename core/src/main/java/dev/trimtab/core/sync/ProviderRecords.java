@@ -17,16 +17,18 @@ import java.util.TreeMap;
  * @param newer the newest records of ours that were newer than our plan when they were read: from an earlier leader, or
  *     from another installation with our owner name
  * @param ofEarlierTerm whether the plan must be written but has the generation of an earlier term
+ * @param writing whether a sync is under way that may write. The statuses do not contain its result yet
  * @param drift how present changes by other writers are handled
  */
 public record ProviderRecords(
         SortedMap<ProviderId, SyncStatus> statuses,
         Optional<Snapshot> newer,
         boolean ofEarlierTerm,
+        boolean writing,
         SortedMap<ProviderId, DriftDecision> drift) {
     /** For decisions that do not depend on providers. */
     public static final ProviderRecords NONE =
-            new ProviderRecords(new TreeMap<>(), Optional.empty(), false, new TreeMap<>());
+            new ProviderRecords(new TreeMap<>(), Optional.empty(), false, false, new TreeMap<>());
 
     /**
      * How many providers hold a plan or a newer one, and how many can. Providers with foreign records cannot until an

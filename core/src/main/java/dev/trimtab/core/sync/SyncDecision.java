@@ -19,6 +19,7 @@ import dev.trimtab.core.records.ReadResult;
 import dev.trimtab.core.records.RecordSet;
 import dev.trimtab.core.records.Snapshot;
 import dev.trimtab.core.records.WriteResult;
+import dev.trimtab.core.spec.NameSpec;
 import dev.trimtab.core.spec.PublishSpec;
 import java.time.Duration;
 import java.time.Instant;
@@ -208,9 +209,10 @@ record SyncDecision(
         boolean unseen = older.compareTo(before.generation()) > 0 && !older.equals(plan().generation());
         // A first attempt on top of the previous leader's last plan has not waited.
         boolean waited = !older.equals(desired.inherited()) || before.attempts() > 0;
-        return held.plan(desired.name())
+        NameSpec name = held.withRemovedTargets(desired.name());
+        return held.plan(name)
                 .filter(shares -> unseen && waited)
-                .map(shares -> new Publication(shares, older, Move.FIRST, now).recordSet(desired.name(), owner))
+                .map(shares -> new Publication(shares, older, Move.FIRST, now).recordSet(name, owner))
                 .map(records -> before.holds(records.withTtl(ttl(held)), now))
                 .or(() -> Optional.of(before).filter(last -> last.state() == SyncStatus.State.IN_DOUBT))
                 .map(known -> new Next.Wait(known.outOfSync(before.trouble(), now.plus(RETRY_FIRST)), List.of()));

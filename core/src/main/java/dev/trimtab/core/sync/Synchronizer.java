@@ -109,15 +109,18 @@ public final class Synchronizer {
         TreeMap<ProviderId, SyncStatus> statuses = new TreeMap<>();
         Optional<Snapshot> newer = Optional.empty();
         boolean ofEarlierTerm = false;
+        boolean writing = false;
         TreeMap<ProviderId, DriftDecision> drift = new TreeMap<>();
         for (ProviderId id : providers) {
             LaneState state = state(id, name);
+            // Before the status: a sync that ends in between has left its result there.
+            writing |= state.writing;
             statuses.put(id, state.shown());
             newer = state.newer.isEmpty() ? newer : newest(newer, state.newer);
             ofEarlierTerm |= state.ofEarlierTerm;
             state.drift().decided().ifPresent(decided -> drift.put(id, decided));
         }
-        return new ProviderRecords(ImmutableMaps.sorted(statuses), newer, ofEarlierTerm, drift);
+        return new ProviderRecords(ImmutableMaps.sorted(statuses), newer, ofEarlierTerm, writing, drift);
     }
 
     private static Optional<Snapshot> newest(Optional<Snapshot> one, Optional<Snapshot> other) {
@@ -158,6 +161,8 @@ public final class Synchronizer {
 
     private void want(DesiredRecords desired, DnsProvider provider, Instant now) {
         LaneState state = state(provider.id(), desired.name().name());
+        Generation plan = desired.publication().generation();
+        state.wanted = plan;
         if (desired.released()) {
             // Once the name is resumed, the plan replaces what was left or edited until then.
             state.drift(DriftHistory::released);
@@ -173,9 +178,14 @@ public final class Synchronizer {
                 due(state, desired, behind, now).filter(urgency -> !throttled(provider.id(), state, now));
         if (due.isPresent()) {
             ports.lanes().offer(provider.id(), desired.name().name(), due.get(), () -> inUse(provider), () -> {
-                // After another sync, the next round decides whether this one is still due.
-                if (state.syncs() == syncs) {
-                    run(state, desired, provider);
+                state.writing = desired.mayWrite();
+                try {
+                    // After another sync or another plan, the next round decides whether this one is still due.
+                    if (state.syncs() == syncs && state.wanted.equals(plan)) {
+                        run(state, desired, provider);
+                    }
+                } finally {
+                    state.writing = false;
                 }
             });
             return;

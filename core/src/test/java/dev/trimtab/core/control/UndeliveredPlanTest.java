@@ -387,6 +387,184 @@ class UndeliveredPlanTest {
         assertThat(world.published().of(A)).isEqualTo(5_000);
     }
 
+    @Test
+    void a_failover_is_not_withdrawn_while_its_retry_is_under_way() {
+        world.fail(A, FailureClass.STATUS);
+        Runnable retry = nextRetry();
+        // The provider has the records, and the sync has not ended.
+        world.trouble.after(Event.Type.WRITE_ACCEPTED, () -> {
+            world.trouble.after(Event.Type.WRITE_ACCEPTED, () -> {});
+            world.repair(A);
+            world.run(Duration.ofSeconds(10));
+        });
+
+        finish(retry);
+
+        assertThat(sharesOfA()).containsExactly(5_000, 0);
+    }
+
+    @Test
+    void a_retry_that_has_not_begun_does_not_write_a_withdrawn_drain() {
+        world.interventions().put(new Intervention.Drain("d1", A, new TreeSet<>(), new TreeSet<>(), claim()));
+        Runnable retry = nextRetry();
+        world.interventions().end("d1", world.now);
+        world.run(Duration.ofSeconds(1));
+
+        finish(retry);
+
+        assertThat(sharesOfA()).containsOnly(5_000);
+    }
+
+    @Test
+    void a_refused_rebalancing_is_not_written_when_the_reports_no_longer_cover_its_cdn() {
+        world.provider.condition(Condition.READ_ONLY);
+        configure(name -> name.targets(List.of()).target(A, 80).target(B, 20).target(ORIGIN, 0));
+        world.run(Duration.ofSeconds(5));
+        assertThat(accepted().of(A)).isEqualTo(8_000);
+
+        world.truth.remove(A);
+        refusesWrites();
+
+        assertThat(sharesOfA()).containsOnly(5_000);
+        world.repair(A);
+        world.run(Duration.ofSeconds(40));
+        assertThat(world.published().of(A)).isEqualTo(8_000);
+    }
+
+    @Test
+    void a_refused_failover_is_not_written_when_the_reports_no_longer_cover_its_destination() {
+        refusedFailover();
+
+        world.truth.remove(B);
+        refusesWrites();
+
+        assertThat(world.provider.applied())
+                .extracting(set -> set.shares().of(B))
+                .containsOnly(5_000);
+    }
+
+    @Test
+    void a_drain_to_a_cdn_that_failed_already_takes_one_plan_however_often_writes_fail() {
+        PROBED.forEach(cdn -> world.fail(cdn, FailureClass.STATUS));
+        world.run(Duration.ofSeconds(10));
+        long plans = plans();
+        Intervention.Claim anyway = new Intervention.Claim(
+                "operator",
+                "maintenance",
+                world.now,
+                world.now.plus(Duration.ofHours(1)),
+                new TreeSet<>(List.of("all-targets-red")));
+
+        world.interventions().put(new Intervention.Drain("d1", A, new TreeSet<>(), new TreeSet<>(), anyway));
+        refusesWrites();
+
+        assertThat(world.published().of(B)).isEqualTo(Shares.WHOLE);
+        assertThat(plans()).isEqualTo(plans + 1);
+    }
+
+    @Test
+    void a_plan_on_top_of_a_lost_one_gives_no_more_users_to_a_cdn_that_has_died_between_them() {
+        List<Instant> changes = world.stored.get(WWW).changes();
+        world.provider.fail(new Fault.InDoubtLost());
+        world.trouble.after(Event.Type.WRITE_IN_DOUBT, () -> world.provider.condition(Condition.UNREACHABLE));
+        world.interventions().put(new Intervention.Drain("d1", A, new TreeSet<>(), new TreeSet<>(), claim()));
+        world.run(Duration.ofSeconds(5));
+        world.fail(B, FailureClass.STATUS);
+        world.run(Duration.ofSeconds(10));
+        assertThat(accepted().of(B)).isEqualTo(8_200);
+
+        world.provider.condition(Condition.WELL);
+        world.run(Duration.ofSeconds(35));
+
+        assertThat(world.provider.applied())
+                .extracting(set -> set.shares().of(B))
+                .containsExactly(5_000, 3_200);
+        assertThat(world.stored.get(WWW).changes()).hasSize(changes.size() + 1);
+    }
+
+    @Test
+    void after_a_restart_a_refused_failover_is_not_written_with_the_removal_of_another_cdn() {
+        withThirdEdge();
+        world.provider.condition(Condition.READ_ONLY);
+        world.fail(A, FailureClass.STATUS);
+        world.run(Duration.ofSeconds(5));
+        configure(UnaryOperator.identity());
+        world.run(Duration.ofSeconds(5));
+
+        world.repair(A);
+        world.restart();
+        refusesWrites();
+
+        assertThat(world.published().of(C)).isZero();
+        assertThat(world.published().of(A)).isGreaterThanOrEqualTo(2_500);
+    }
+
+    @Test
+    void after_a_restart_users_stay_on_a_removed_cdn_when_all_others_have_died() {
+        withThirdEdge();
+        world.provider.condition(Condition.READ_ONLY);
+        configure(UnaryOperator.identity());
+        world.run(Duration.ofSeconds(5));
+        assertThat(accepted().of(C)).isZero();
+
+        PROBED.forEach(cdn -> world.fail(cdn, FailureClass.STATUS));
+        world.truth.remove(ORIGIN);
+        world.restart();
+        refusesWrites();
+
+        assertThat(world.published().of(C)).isEqualTo(5_000);
+        PROBED.forEach(world::repair);
+        world.run(Duration.ofMinutes(1));
+        assertThat(world.published().of(C)).isZero();
+    }
+
+    @Test
+    void a_withdrawal_does_not_restore_the_shares_of_a_provider_that_is_further_behind() {
+        FakeDnsProvider behind = new FakeDnsProvider(World.DNS, FakeDnsProvider.EXACT);
+        FakeDnsProvider ahead = new FakeDnsProvider(new ProviderId("other"), FakeDnsProvider.EXACT);
+        World two = new World(
+                new TreeMap<>(Map.of(behind.id(), behind, ahead.id(), ahead)), (server, name, type, timeout) -> {
+                    throw new IllegalStateException("the fakes have no servers");
+                });
+        two.run(Duration.ofSeconds(10));
+        behind.condition(Condition.READ_ONLY);
+        two.fail(A, FailureClass.STATUS);
+        two.run(Duration.ofSeconds(5));
+        ahead.condition(Condition.READ_ONLY);
+        two.interventions()
+                .put(new Intervention.Pin(
+                        "p1", WWW, Optional.empty(), Shares.inProportion(Map.of(B, 9L, ORIGIN, 1L)), claim()));
+        two.run(Duration.ofSeconds(5));
+        two.truth.remove(A);
+        two.run(Duration.ofSeconds(40));
+
+        two.interventions().end("p1", two.now);
+        two.run(Duration.ofSeconds(5));
+        ahead.condition(Condition.WELL);
+        two.run(Duration.ofSeconds(35));
+
+        assertThat(ahead.applied().getLast().shares().of(B)).isEqualTo(Shares.WHOLE);
+    }
+
+    /** The provider refuses writes for a while. The next retry has its lane, but waits for the test. */
+    private Runnable nextRetry() {
+        configure(UnaryOperator.identity());
+        world.provider.refuse(WWW, "busy");
+        world.run(Duration.ofSeconds(5));
+        world.provider.refuse(WWW, "");
+        world.trouble.providerIsSlow = true;
+        for (int second = 0; second < 10 && world.trouble.waiting.isEmpty(); second++) {
+            world.run(Duration.ofSeconds(1));
+        }
+        return world.trouble.waiting.getFirst();
+    }
+
+    private void finish(Runnable retry) {
+        retry.run();
+        world.trouble.providerIsSlow = false;
+        world.run(Duration.ofMinutes(1));
+    }
+
     private void refusedFailover() {
         configure(UnaryOperator.identity());
         world.provider.condition(Condition.READ_ONLY);
