@@ -57,7 +57,7 @@ record InterventionPlan(
             Interventions inForce = Interventions.at(ports.clock().instant(), interventions);
             decisions.keySet().forEach(name -> {
                 NameView seen = Objects.requireNonNull(round.names().get(name));
-                LastEdge.against(drain, round.spec(), seen.spec(), seen.verdicts(), inForce)
+                LastEdge.against(drain, round.spec(), seen.spec(), seen.verdicts(), seen.targetStates(), inForce)
                         .ifPresent(hold -> lastEdges.put(name, hold));
             });
         }

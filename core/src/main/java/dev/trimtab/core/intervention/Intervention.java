@@ -1,6 +1,5 @@
 package dev.trimtab.core.intervention;
 
-import dev.trimtab.core.health.Verdict;
 import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.ClockSkewGuard;
 import dev.trimtab.core.name.RegionId;
@@ -187,11 +186,6 @@ public sealed interface Intervention {
 
         public boolean covers(SteeredName other, RegionId where) {
             return name.equals(other) && region.map(where::equals).orElse(true);
-        }
-
-        /** Whether a target fails, and its fault began after the pin: the operator could not know of it. */
-        public boolean predatesFault(Verdict verdict) {
-            return verdict.state().fails() && claim.since().isBefore(verdict.since());
         }
     }
 

@@ -421,24 +421,23 @@ final class Departures {
      * those that were unhealthy before.
      */
     boolean lastResort(CdnId drained) {
-        Optional<Instant> began = situation
+        Optional<Intervention.Drain> newest = situation
                 .drain(region, drained)
-                .filter(newest -> situation.interventions().active().stream()
+                .filter(any -> situation.interventions().active().stream()
                         .filter(Intervention.Drain.class::isInstance)
                         .map(Intervention.Drain.class::cast)
                         .filter(drain -> drain.covers(situation.name().name(), region, drained))
-                        .allMatch(Intervention.Drain::lastResort))
-                .map(drain -> drain.claim().since());
+                        .allMatch(Intervention.Drain::lastResort));
         List<Verdict> others = situation
                 .cdns()
                 .filter(cdn ->
                         situation.edge(cdn) && situation.drain(region, cdn).isEmpty())
                 .map(this::verdict)
                 .toList();
-        return began.isPresent()
+        return newest.isPresent()
                 && verdict(drained).state() == Verdict.State.HEALTHY
                 && others.stream().allMatch(verdict -> verdict.state() == Verdict.State.UNHEALTHY)
-                && others.stream().anyMatch(verdict -> verdict.since().isAfter(began.get()));
+                && others.stream().anyMatch(verdict -> !situation.targetStates().failedBefore(verdict, newest.get()));
     }
 
     /** The largest share of a CDN whose contract ends. */

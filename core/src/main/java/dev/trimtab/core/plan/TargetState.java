@@ -27,7 +27,7 @@ public sealed interface TargetState {
      * @param since when it failed
      * @param holdDown how long it must be healthy before users return
      * @param cleanSince since when it has been healthy; reset by every other verdict, without doubling the hold-down
-     * @param failingSince when its present fault began; empty once it is usable. For messages only: verdicts begin anew when a
+     * @param failingSince when its present fault began; empty once it is usable. Verdicts begin anew when a
      *     controller starts, and {@code since} outlasts a recovery
      */
     record Out(Instant since, Duration holdDown, Optional<Instant> cleanSince, Optional<Instant> failingSince)

@@ -1,6 +1,7 @@
 package dev.trimtab.core.plan;
 
 import dev.trimtab.core.health.Verdict;
+import dev.trimtab.core.intervention.Intervention;
 import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.ImmutableMaps;
 import dev.trimtab.core.name.RegionId;
@@ -81,12 +82,30 @@ public record TargetStates(SortedMap<Key, StateWithRelapses> byRegionAndCdn) {
 
     /** Since when a verdict has been true. The fault of a CDN that is out may have begun before this controller started. */
     public Instant since(Verdict verdict) {
+        return failingSince(verdict)
+                .filter(stored -> verdict.state().fails() && stored.isBefore(verdict.since()))
+                .orElse(verdict.since());
+    }
+
+    /**
+     * Whether an operator could know of a fault: the target failed when the command was given, and has not worked since. A verdict
+     * begins anew after a restart and after a time without reports, so what is remembered counts, too.
+     */
+    public boolean failedBefore(Verdict verdict, Intervention command) {
+        Instant given = command.claim().since();
+        return verdict.since().isAfter(given)
+                ? !verdict.state().usable()
+                        && failingSince(verdict)
+                                .filter(at -> !at.isAfter(given))
+                                .isPresent()
+                : verdict.state().fails();
+    }
+
+    private Optional<Instant> failingSince(Verdict verdict) {
         TargetState state = of(verdict.region(), verdict.target().cdn()).state();
         Optional<TargetState.Out> out = state instanceof TargetState.Drained drained
                 ? drained.failed()
                 : state instanceof TargetState.Out left ? Optional.of(left) : Optional.empty();
-        return out.flatMap(TargetState.Out::failingSince)
-                .filter(stored -> verdict.state().fails() && stored.isBefore(verdict.since()))
-                .orElse(verdict.since());
+        return out.flatMap(TargetState.Out::failingSince);
     }
 }

@@ -242,8 +242,10 @@ public final class Decider {
             // The API refuses it, too.
             TreeMap<RegionId, SortedMap<CdnId, Verdict>> here =
                     new TreeMap<>(Map.of(region, situation.verdicts().getOrDefault(region, new TreeMap<>())));
-            results = LastEdge.against(drain, situation.spec(), situation.name(), here, older).stream()
-                    .toList();
+            results =
+                    LastEdge.against(drain, situation.spec(), situation.name(), here, situation.targetStates(), older)
+                            .stream()
+                            .toList();
         } else if (one instanceof Intervention.Pin pin && newest(pin, region)) {
             shares.put(region, pin.shares());
             Plan pinned = new Plan(current.name(), shares, new TreeMap<>());
@@ -267,7 +269,8 @@ public final class Decider {
     private Optional<RuleResult> toNewFault(Intervention.Pin pin, RegionId region) {
         Shares published = situation.current().orElseThrow().in(region);
         return situation.verdicts(region).values().stream()
-                .filter(verdict -> pin.predatesFault(verdict)
+                .filter(verdict -> (verdict.state().fails()
+                                && !situation.targetStates().failedBefore(verdict, pin))
                         || situation.mayStillFail(region, verdict.target().cdn(), pin))
                 .map(verdict -> verdict.target().cdn())
                 .filter(cdn -> pin.shares().of(cdn) > published.of(cdn))

@@ -5,6 +5,7 @@ import dev.trimtab.core.intervention.Intervention;
 import dev.trimtab.core.intervention.Interventions;
 import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.RegionId;
+import dev.trimtab.core.plan.TargetStates;
 import dev.trimtab.core.spec.CdnKind;
 import dev.trimtab.core.spec.NameSpec;
 import dev.trimtab.core.spec.Spec;
@@ -15,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /**
  * Refuses a drain that would leave a region without a working edge. Only the origin could take its users then, usually a few
@@ -34,6 +36,7 @@ public final class LastEdge {
             Spec spec,
             NameSpec name,
             SortedMap<RegionId, SortedMap<CdnId, Verdict>> verdicts,
+            TargetStates states,
             Interventions inForce) {
         String rule = TargetRules.LIVE_EDGE.name();
         if (drain.claim().overridesRules().contains(rule) || !isEdge(spec, name, drain.cdn())) {
@@ -47,11 +50,13 @@ public final class LastEdge {
             TreeMap<CdnId, Intervention.Drain> drained = new TreeMap<>();
             others.forEach(cdn ->
                     inForce.drainOf(name.name(), region.getKey(), cdn).ifPresent(other -> drained.put(cdn, other)));
-            boolean another = others.stream()
-                    .anyMatch(cdn -> !drained.containsKey(cdn) && !unhealthy(region.getValue(), cdn, drain));
-            if (drain.covers(name.name(), region.getKey(), drain.cdn())
-                    && !another
-                    && !unhealthy(region.getValue(), drain.cdn(), drain)) {
+            Predicate<CdnId> unhealthy =
+                    cdn -> Optional.ofNullable(region.getValue().get(cdn))
+                            .filter(verdict -> verdict.state() != Verdict.State.ORIGIN_FAULT
+                                    && states.failedBefore(verdict, drain))
+                            .isPresent();
+            boolean another = others.stream().anyMatch(cdn -> !drained.containsKey(cdn) && !unhealthy.test(cdn));
+            if (drain.covers(name.name(), region.getKey(), drain.cdn()) && !another && !unhealthy.test(drain.cdn())) {
                 if (drained.isEmpty()) {
                     return Optional.of(TargetRules.LIVE_EDGE
                             .holds("region " + region.getKey() + " would have 0 usable edges, needs 1: " + drain.cdn()
@@ -74,12 +79,5 @@ public final class LastEdge {
 
     private static boolean isEdge(Spec spec, NameSpec name, CdnId cdn) {
         return name.target(cdn).isPresent() && spec.cdn(cdn).kind() == CdnKind.EDGE;
-    }
-
-    private static boolean unhealthy(SortedMap<CdnId, Verdict> verdicts, CdnId cdn, Intervention.Drain drain) {
-        return Optional.ofNullable(verdicts.get(cdn))
-                .filter(verdict -> verdict.state() == Verdict.State.UNHEALTHY
-                        && !verdict.since().isAfter(drain.claim().since()))
-                .isPresent();
     }
 }

@@ -2,9 +2,11 @@ package dev.trimtab.core.control;
 
 import static dev.trimtab.core.control.World.A;
 import static dev.trimtab.core.control.World.B;
+import static dev.trimtab.core.control.World.ORIGIN;
 import static dev.trimtab.core.control.World.WWW;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.trimtab.builder.Specs;
 import dev.trimtab.core.intervention.Intervention;
 import dev.trimtab.core.name.Shares;
 import dev.trimtab.core.spec.Automation;
@@ -84,6 +86,66 @@ class LostVerdictTest {
         assertThat(world.published().of(B)).isEqualTo(5_000);
     }
 
+    @Test
+    void a_drain_of_the_last_edge_stays_refused_after_a_restart() {
+        refusedDrainOfTheLastEdge();
+
+        restartBeforeReports();
+
+        assertThat(world.published().of(A)).isEqualTo(Shares.WHOLE);
+    }
+
+    @Test
+    void a_drain_of_the_last_edge_stays_refused_when_the_dead_one_loses_its_verdict() {
+        refusedDrainOfTheLastEdge();
+
+        world.truth.remove(B);
+        world.run(Duration.ofMinutes(1));
+
+        assertThat(world.published().of(A)).isEqualTo(Shares.WHOLE);
+    }
+
+    @Test
+    void a_restart_does_not_make_a_drained_cdn_the_last_resort_for_a_fault_that_the_operator_knew() {
+        world.fail(B, FailureClass.STATUS);
+        world.run(Duration.ofSeconds(10));
+        world.interventions()
+                .put(new Intervention.Drain("d1", A, new TreeSet<>(), new TreeSet<>(), true, claim("live-edge")));
+        world.run(Duration.ofMinutes(3));
+        assertThat(world.published().of(A)).isEqualTo(8_200);
+
+        world.with(Specs.origin(ORIGIN).maxShareBp(Shares.WHOLE));
+        restartBeforeReports();
+
+        assertThat(world.published().of(A)).isZero();
+    }
+
+    @Test
+    void a_refused_pin_to_a_cdn_whose_fault_the_operator_knew_is_written_after_a_restart() {
+        world.fail(B, FailureClass.STATUS);
+        world.run(Duration.ofSeconds(10));
+        world.provider.condition(Condition.READ_ONLY);
+        world.interventions()
+                .put(new Intervention.Pin(
+                        "p1", WWW, Optional.empty(), Shares.inProportion(Map.of(A, 9L, B, 1L)), claim()));
+        world.run(Duration.ofSeconds(5));
+
+        restartBeforeReports();
+        world.provider.condition(Condition.WELL);
+        world.run(Duration.ofSeconds(35));
+
+        assertThat(world.published().of(B)).isEqualTo(1_000);
+    }
+
+    private void refusedDrainOfTheLastEdge() {
+        world.fail(B, FailureClass.STATUS);
+        world.run(Duration.ofSeconds(10));
+        world.interventions().put(new Intervention.Drain("d1", A, new TreeSet<>(), new TreeSet<>(), claim()));
+        // A small move would wait for two minutes after the failover.
+        world.run(Duration.ofMinutes(3));
+        assertThat(world.view().decision().heldBy().orElseThrow().rule()).isEqualTo("live-edge");
+    }
+
     /** Returns the number of writes until then. */
     private int onLastResort() {
         drainA();
@@ -113,8 +175,12 @@ class LostVerdictTest {
         world.run(Duration.ofSeconds(30));
     }
 
-    private Intervention.Claim claim() {
+    private Intervention.Claim claim(String... overrides) {
         return new Intervention.Claim(
-                "operator", "maintenance", world.now, world.now.plus(Duration.ofHours(1)), new TreeSet<>());
+                "operator",
+                "maintenance",
+                world.now,
+                world.now.plus(Duration.ofHours(1)),
+                new TreeSet<>(List.of(overrides)));
     }
 }

@@ -39,7 +39,13 @@ class LastEdgeTest {
 
     private Optional<RuleResult> second(Intervention.Drain drain, Intervention... inForce) {
         SafetyReview.Input seen = bench.input();
-        return LastEdge.against(drain, seen.spec(), seen.name(), seen.verdicts(), new Interventions(List.of(inForce)));
+        return LastEdge.against(
+                drain,
+                seen.spec(),
+                seen.name(),
+                seen.verdicts(),
+                seen.situation().targetStates(),
+                new Interventions(List.of(inForce)));
     }
 
     @Test

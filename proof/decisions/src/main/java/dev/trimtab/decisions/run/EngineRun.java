@@ -218,7 +218,12 @@ public final class EngineRun {
                 .map(Object::toString);
         return rule.isEmpty() && intervention instanceof Intervention.Drain drain
                 ? seen().flatMap(view -> LastEdge.against(
-                                drain, spec, view.spec(), view.verdicts(), Interventions.at(now(), all)))
+                                drain,
+                                spec,
+                                view.spec(),
+                                view.verdicts(),
+                                view.targetStates(),
+                                Interventions.at(now(), all)))
                         .map(Object::toString)
                 : rule;
     }
