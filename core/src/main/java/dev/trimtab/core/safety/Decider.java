@@ -42,8 +42,8 @@ public final class Decider {
     private final Planner planner;
     private final TreeMap<RegionId, List<String>> notes = new TreeMap<>();
 
-    /** A drain or pin that a safety rule holds. */
-    private Optional<Outcome> heldIntervention = Optional.empty();
+    /** The drains and pins that safety rules hold, the newest first. */
+    private final List<Decision> heldInterventions = new ArrayList<>();
 
     private Decider(Input input) {
         this.input = input;
@@ -107,8 +107,7 @@ public final class Decider {
             return all.decide();
         }
         Decider rest = new Decider(input.with(input.situation().with(all.inForce())));
-        rest.heldIntervention =
-                all.heldIntervention.map(held -> new Outcome(held.decision(), held.moves(), rest.situation));
+        rest.heldInterventions.addAll(all.heldInterventions);
         return rest.decide();
     }
 
@@ -162,7 +161,11 @@ public final class Decider {
     /** The moves for one reason, without those that a safety rule holds. */
     private Optional<Outcome> decide(Why why) {
         Planner.Refused refused = Planner.Refused.NOTHING;
-        Optional<Outcome> held = heldIntervention.filter(any -> why == Why.OPERATOR);
+        Optional<Outcome> held = why == Why.OPERATOR
+                ? heldInterventions.stream()
+                        .reduce(Decision::and)
+                        .map(all -> new Outcome(all, Optional.empty(), input.situation()))
+                : Optional.empty();
         while (true) {
             Optional<Planner.Proposal> proposed = planner.propose(why, refused);
             planner.notes()
@@ -201,7 +204,7 @@ public final class Decider {
 
     /**
      * The interventions without those that a safety rule holds, in the regions where it does: a refused drain or pin must not keep
-     * users on a failing CDN. The oldest one is reported.
+     * users on a failing CDN.
      */
     private Interventions inForce() {
         List<Intervention> inForce = new ArrayList<>();
@@ -212,16 +215,16 @@ public final class Decider {
             }
             Interventions older = new Interventions(inForce);
             List<Intervention> accepted = new ArrayList<>();
-            boolean held = false;
+            Optional<Decision> held = Optional.empty();
             for (RegionId region : situation.regions()) {
-                Optional<Outcome> hold = held(one, region, older);
-                heldIntervention = heldIntervention.or(() -> hold);
-                held |= hold.isPresent();
+                Optional<Decision> hold = held(one, region, older).map(Outcome::decision);
+                held = held.or(() -> hold);
                 if (hold.isEmpty() && covers(one, region)) {
                     accepted.add(one.in(situation.name().name(), region));
                 }
             }
-            inForce.addAll(0, held ? accepted : List.of(one));
+            held.ifPresent(heldInterventions::addFirst);
+            inForce.addAll(0, held.isPresent() ? accepted : List.of(one));
         }
         return new Interventions(inForce);
     }

@@ -14,6 +14,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * The decision for one name in one round.
@@ -56,6 +57,16 @@ public record Decision(
     /** A copy with other results of the safety rules. */
     Decision with(List<RuleResult> results) {
         return new Decision(current, wanted, move, heldBy, disposition, because, at, verdicts, results);
+    }
+
+    /** A held decision that also names what holds another one. */
+    Decision and(Decision other) {
+        List<RuleResult> all = Stream.concat(
+                        rules.stream(), other.rules.stream().filter(RuleResult::holds))
+                .distinct()
+                .toList();
+        String both = because.contains(other.because) ? because : because + " | " + other.because;
+        return new Decision(current, wanted, move, heldBy, disposition, both, at, verdicts, all);
     }
 
     /** The same decision at another time, with other verdicts. */
