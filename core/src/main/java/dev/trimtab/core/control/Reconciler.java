@@ -2,7 +2,7 @@ package dev.trimtab.core.control;
 
 import dev.trimtab.core.event.Event;
 import dev.trimtab.core.health.Verdict;
-import dev.trimtab.core.intervention.Intervention;
+import dev.trimtab.core.intervention.Interventions;
 import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.ProviderId;
 import dev.trimtab.core.name.RegionId;
@@ -170,10 +170,16 @@ public final class Reconciler {
      * may be written.
      */
     private static SortedSet<CdnId> originsToOpen(Situation situation) {
-        boolean writes = situation.name().steered()
-                && situation.name().automation() != Automation.OBSERVE
-                && !Decider.frozen(situation.name(), Move.ESCAPE, situation.interventions());
-        return situation.gates().isEmpty() ? Collections.emptySortedSet() : Planner.originsToOpen(situation, writes);
+        return situation.gates().isEmpty()
+                ? Collections.emptySortedSet()
+                : Planner.originsToOpen(situation, automated(situation.name(), situation.interventions()));
+    }
+
+    /** Whether mode and freezes let automation write the name. */
+    private static boolean automated(NameSpec name, Interventions interventions) {
+        return name.steered()
+                && name.automation() != Automation.OBSERVE
+                && !Decider.frozen(name, Move.ESCAPE, interventions);
     }
 
     /** The input of the safety rules, with what is known of the name itself. */
@@ -325,12 +331,7 @@ public final class Reconciler {
         if (input.interventions().releaseOf(name.name()).isPresent()) {
             return DesiredRecords.Access.RELEASED;
         }
-        boolean frozen = input.interventions()
-                .freezeOf(name.name(), Intervention.Freeze.Scope.EVERYTHING)
-                .isPresent();
-        return input.fence().isPresent()
-                        && name.steered()
-                        && (byOperator || (name.automation() != Automation.OBSERVE && !frozen))
+        return input.fence().isPresent() && (byOperator ? name.steered() : automated(name, input.interventions()))
                 ? DesiredRecords.Access.WRITE
                 : DesiredRecords.Access.READ_ONLY;
     }

@@ -51,6 +51,10 @@ final class Allocation {
     /** The limits that have stopped the users of the last move. */
     private final List<CapacityLimits.Limit> full = new ArrayList<>();
 
+    Allocation(Situation situation, CapacityLimits limits, Plan start) {
+        this(situation, limits, situation.use(), CapacityLimits.basisPoints(start));
+    }
+
     Allocation(
             Situation situation,
             CapacityLimits limits,
@@ -93,7 +97,7 @@ final class Allocation {
     Plan plan() {
         TreeMap<RegionId, Shares> all = new TreeMap<>();
         situation.regions().forEach(region -> all.put(region, shares(region)));
-        return new Plan(situation.name().name(), all, new TreeMap<>());
+        return new Plan(situation.name().name(), all);
     }
 
     /** Moves as many users as there is room for. Returns those who stay. */
@@ -250,7 +254,7 @@ final class Allocation {
             if (open.isEmpty()) {
                 return;
             }
-            Allocation all = new Allocation(situation, limits, use, shares);
+            Allocation all = with(use);
             List<SortedMap<CdnId, Integer>> wanted = new ArrayList<>();
             for (Flow flow : open) {
                 SortedMap<CdnId, Integer> gains = all.divide(flow.leftBp, flow.users.region(), flow.to);

@@ -40,6 +40,9 @@ import java.util.stream.Collectors;
  * checks an operator's pin.
  */
 public final class CapacityLimits {
+    /** The first step of a return may use the headroom of an origin up to this size: it warms the cache for the later steps. */
+    public static final int TRICKLE_BP = 100;
+
     /** New share is given only up to this part of a limit. */
     private static final double GIVEN_UP_TO = 0.95;
 
@@ -305,6 +308,10 @@ public final class CapacityLimits {
         LASTING,
         /** With the headroom of the origin: for the first percent of a return, which warms the cache. */
         HEADROOM
+    }
+
+    Fit fit(Plan from, Plan to, Use use) {
+        return fit(basisPoints(from), basisPoints(to), use);
     }
 
     /** How much of a change the limits allow. A limit that is exceeded already must not be exceeded further. */

@@ -468,7 +468,6 @@ final class Departures {
     private boolean gains(RegionId where, CdnId cdn) {
         Verdict verdict = situation.verdict(where, cdn);
         return verdict.state() == Verdict.State.DEGRADED
-                && TargetComparison.mayGain(verdict)
                 && alternatives(where, cdn)
                         .anyMatch(to -> TargetComparison.gains(verdict, situation.verdict(where, to)));
     }

@@ -30,9 +30,6 @@ final class GoalMoves {
     /** A return that a limit shortens waits for room for this much. */
     static final int MORE_BP = 500;
 
-    /** The first step of a return may use the headroom of an origin up to this size. */
-    private static final int FIRST_BP = 100;
-
     /** Where a limit cuts shares, they follow demand and cache hit ratio only when they change by this much. */
     private static final int CHANGE_MIN_BP = 250;
 
@@ -170,8 +167,7 @@ final class GoalMoves {
                             (one, other) -> one.bp() > other.bp() ? one : other);
                 }
             }
-            Allocation allocation =
-                    new Allocation(situation, limits, situation.use(), CapacityLimits.basisPoints(plan));
+            Allocation allocation = new Allocation(situation, limits, plan);
             allocation.move(List.copyOf(leaving.values()));
             Plan next = allocation.plan();
             if (excess(exceeded, next) < excess(exceeded, best)) {
@@ -265,7 +261,7 @@ final class GoalMoves {
         if (all.isEmpty()) {
             return current;
         }
-        Allocation allocation = new Allocation(situation, limits, situation.use(), CapacityLimits.basisPoints(current));
+        Allocation allocation = new Allocation(situation, limits, current);
         List<Allocation.Users> left =
                 allocation.moveWithRoom(all, (region, limit) -> elsewhere(refused, region, limit, Recovered.ALLOWED));
         // Cold caches load an origin for some time. That is better than a CDN without capacity.
@@ -384,9 +380,9 @@ final class GoalMoves {
                         this::mayLeave);
         int most = base.moved(next);
         CapacityLimits.Fit fit = limits.fit(
-                CapacityLimits.basisPoints(base),
-                CapacityLimits.basisPoints(next),
-                most <= FIRST_BP ? CapacityLimits.Use.HEADROOM : CapacityLimits.Use.NORMAL);
+                base,
+                next,
+                most <= CapacityLimits.TRICKLE_BP ? CapacityLimits.Use.HEADROOM : CapacityLimits.Use.NORMAL);
         Optional<CapacityLimits.Limit> full = begins ? full(base, steps.keySet()) : Optional.empty();
         double part = full.isPresent() ? 0 : returnedPart(most, fit.part());
         if (part == 0) {
@@ -418,8 +414,7 @@ final class GoalMoves {
                         (region, cdn) -> returning.contains(new TargetStates.Key(region, cdn)) ? Shares.WHOLE : 0,
                         this::mayLeave);
         int most = base.moved(whole);
-        CapacityLimits.Fit fit = limits.fit(
-                CapacityLimits.basisPoints(base), CapacityLimits.basisPoints(whole), CapacityLimits.Use.DIRECT);
+        CapacityLimits.Fit fit = limits.fit(base, whole, CapacityLimits.Use.DIRECT);
         return fit.by().filter(by -> most * fit.part() < MORE_BP);
     }
 
@@ -442,7 +437,7 @@ final class GoalMoves {
             }
         }
         leaving.removeIf(users -> users.to().isEmpty());
-        return new Allocation(after, limits, situation.use(), CapacityLimits.basisPoints(plan))
+        return new Allocation(after, limits, plan)
                 .move(leaving).stream().mapToInt(Allocation.Users::bp).sum();
     }
 
@@ -506,8 +501,7 @@ final class GoalMoves {
 
     /** Which part of a move the capacities allow. */
     private double part(Plan from, Plan to) {
-        double part = limits.fit(CapacityLimits.basisPoints(from), CapacityLimits.basisPoints(to), situation.use())
-                .part();
+        double part = limits.fit(from, to, situation.use()).part();
         return part < 1 && situation.division() == ShareDivision.ONE_OF ? 0 : part;
     }
 

@@ -48,7 +48,7 @@ record GoalShares(Situation situation, Plan plan, boolean limited, boolean enoug
                 .filter(one -> !(one instanceof Intervention.Drain))
                 .toList());
         Situation repaired = situation
-                .as(healthy(situation, (region, cdn) -> true), allIn(situation, (region, cdn) -> false))
+                .as(situation.assumedHealthy((region, cdn) -> true), allIn(situation, (region, cdn) -> false))
                 .with(others);
         return of(situation, repaired, base, (region, cdn) -> false);
     }
@@ -56,7 +56,7 @@ record GoalShares(Situation situation, Plan plan, boolean limited, boolean enoug
     /** Every target that is not known to fail has its users back. */
     private static Situation present(Situation situation) {
         return situation.as(
-                healthy(situation, (region, cdn) -> !fails(situation, region, cdn)),
+                situation.assumedHealthy((region, cdn) -> !fails(situation, region, cdn)),
                 allIn(situation, (region, cdn) -> returnsLate(situation, region, cdn)));
     }
 
@@ -64,11 +64,7 @@ record GoalShares(Situation situation, Plan plan, boolean limited, boolean enoug
     private GoalShares only(Set<RegionId> regions, Situation as, Plan base) {
         TreeMap<RegionId, Shares> start = new TreeMap<>(plan.shares());
         regions.forEach(region -> start.put(region, base.in(region)));
-        return of(
-                situation,
-                as,
-                new Plan(base.name(), start, new TreeMap<>()),
-                (region, cdn) -> !regions.contains(region));
+        return of(situation, as, new Plan(base.name(), start), (region, cdn) -> !regions.contains(region));
     }
 
     /** A target that users left counts as failing until it is healthy: between two faults it often is DEGRADED. */
@@ -116,21 +112,6 @@ record GoalShares(Situation situation, Plan plan, boolean limited, boolean enoug
                                 new TargetStates.Key(region, cdn),
                                 situation.standing(region, cdn).with(new TargetState.In()))));
         return situation.targetStates().with(states);
-    }
-
-    /** Verdicts in which some targets count as healthy, whatever is known of them. */
-    private static SortedMap<RegionId, SortedMap<CdnId, Verdict>> healthy(
-            Situation situation, BiPredicate<RegionId, CdnId> which) {
-        TreeMap<RegionId, SortedMap<CdnId, Verdict>> verdicts = new TreeMap<>();
-        for (RegionId region : situation.regions()) {
-            TreeMap<CdnId, Verdict> assumed = new TreeMap<>(situation.verdicts(region));
-            situation
-                    .cdns()
-                    .filter(cdn -> !situation.sorryPage(cdn) && which.test(region, cdn))
-                    .forEach(cdn -> assumed.computeIfPresent(cdn, (same, verdict) -> verdict.assumedHealthy()));
-            verdicts.put(region, assumed);
-        }
-        return verdicts;
     }
 
     /**
@@ -240,7 +221,7 @@ record GoalShares(Situation situation, Plan plan, boolean limited, boolean enoug
             Shares.apportion(moved - early, others).forEach((cdn, bp) -> next.merge(cdn, -bp, Integer::sum));
             shares.put(region, new Shares(next));
         });
-        return new Plan(base.name(), shares, new TreeMap<>());
+        return new Plan(base.name(), shares);
     }
 
     private static int sum(SortedMap<CdnId, Long> shares) {

@@ -28,6 +28,18 @@ public record Plan(SteeredName name, SortedMap<RegionId, Shares> shares, SortedM
         }
     }
 
+    /** Without reasons. */
+    public Plan(SteeredName name, SortedMap<RegionId, Shares> shares) {
+        this(name, shares, new TreeMap<>());
+    }
+
+    /** A copy without reasons, with other shares in one region. */
+    public Plan with(RegionId region, Shares other) {
+        TreeMap<RegionId, Shares> all = new TreeMap<>(shares);
+        all.put(region, other);
+        return new Plan(name, all);
+    }
+
     /** The shares in a region. Regions that are not planned separately use {@code default}. */
     public Shares in(RegionId region) {
         Shares own = shares.getOrDefault(region, shares.get(RegionId.DEFAULT));
@@ -65,7 +77,7 @@ public record Plan(SteeredName name, SortedMap<RegionId, Shares> shares, SortedM
             goal.bp().forEach((cdn, bp) -> weights.merge(cdn, Math.round(bp * part * 1_000), Long::sum));
             between.put(region, goal.equals(in(region)) ? goal : Shares.inProportion(weights));
         });
-        return new Plan(name, between, new TreeMap<>());
+        return new Plan(name, between);
     }
 
     /**

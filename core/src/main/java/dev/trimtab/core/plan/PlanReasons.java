@@ -48,7 +48,7 @@ public final class PlanReasons {
                 (region, shares) -> situation.name().configuredShares(region).orElse(shares));
         boolean fits = situation.division() == ShareDivision.ONE_OF
                 || configured.equals(plan.shares())
-                || situation.limits().suffice(new Plan(plan.name(), configured, new TreeMap<>()));
+                || situation.limits().suffice(new Plan(plan.name(), configured));
         return fits ? CONFIGURED : CONFIGURED + ", as far as capacities allow";
     }
 

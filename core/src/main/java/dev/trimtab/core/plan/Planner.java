@@ -112,9 +112,7 @@ public final class Planner {
 
         /** The same moves in one region only. */
         public Proposal in(RegionId region) {
-            TreeMap<RegionId, Shares> alone = new TreeMap<>(base.orElseThrow().shares());
-            alone.put(region, plan.in(region));
-            return new Proposal(why, base, new Plan(plan.name(), alone, new TreeMap<>()), begins, early);
+            return new Proposal(why, base, base.orElseThrow().with(region, plan.in(region)), begins, early);
         }
 
         /** The regions whose shares change. */
@@ -271,7 +269,7 @@ public final class Planner {
     private Optional<Proposal> leave(
             Why why, Refused refused, Function<RegionId, List<Departures.Departure>> departures) {
         Plan base = towardsGoal.withoutRemoved(refused);
-        Allocation allocation = new Allocation(situation, limits, situation.use(), CapacityLimits.basisPoints(base));
+        Allocation allocation = new Allocation(situation, limits, base);
         List<Allocation.Users> leaving = new ArrayList<>();
         for (RegionId region : situation.regions()) {
             if (situation.pin(region).isEmpty() && !refused.regions().contains(region)) {
@@ -403,7 +401,7 @@ public final class Planner {
                     .filter(pin -> !refused.regions().contains(region))
                     .ifPresent(pin -> shares.put(region, pin.shares()));
         }
-        return Proposal.of(situation, Why.OPERATOR, base, new Plan(base.name(), shares, new TreeMap<>()), false)
+        return Proposal.of(situation, Why.OPERATOR, base, new Plan(base.name(), shares), false)
                 .map(moves -> moves.withEarly(drained.map(Proposal::early).orElse(Set.of())));
     }
 
@@ -414,15 +412,12 @@ public final class Planner {
      * @param leaves the targets that users leave for this reason; regions without users on one of them stay as they are
      */
     private Optional<Proposal> oneAnswer(Why why, Refused refused, BiPredicate<RegionId, CdnId> leaves) {
-        if (given.current().equals(situation.current())) {
-            return Optional.empty();
-        }
         Plan held = given.published();
         TreeMap<RegionId, Shares> answers = new TreeMap<>(situation.published().shares());
         answers.replaceAll((region, one) -> !refused.regions().contains(region)
                         && given.cdns().anyMatch(cdn -> held.in(region).of(cdn) > 0 && leaves.test(region, cdn))
                 ? one
                 : held.in(region));
-        return Proposal.of(situation, why, held, new Plan(held.name(), answers, new TreeMap<>()), false);
+        return Proposal.of(situation, why, held, new Plan(held.name(), answers), false);
     }
 }

@@ -75,8 +75,7 @@ final class ReturnConditions {
     boolean mayGrow(RegionId region, CdnId cdn, boolean begin) {
         boolean over = switch (situation.state(region, cdn)) {
             case TargetState.Returning returning -> works(region, cdn);
-            case TargetState.Out out -> begin && over(out, region, cdn) && !slow(region, cdn);
-            case TargetState.Eased eased -> begin && over(eased, region, cdn) && !slow(region, cdn);
+            case TargetState.Away away -> begin && over(away, region, cdn) && !slow(region, cdn);
             case TargetState.In in -> false;
             case TargetState.Drained drained -> false;
         };
@@ -129,21 +128,11 @@ final class ReturnConditions {
     }
 
     /** Whether a CDN has been healthy for long enough after users left it. */
-    boolean over(TargetState left, RegionId region, CdnId cdn) {
-        return switch (left) {
-            case TargetState.Out out -> healthyForLongEnough(out.cleanSince(), out.holdDown(), region, cdn);
-            case TargetState.Eased eased -> healthyForLongEnough(eased.cleanSince(), eased.holdDown(), region, cdn);
-            case TargetState.In in -> true;
-            case TargetState.Returning returning -> true;
-            case TargetState.Drained drained -> false;
-        };
-    }
-
-    private boolean healthyForLongEnough(Optional<Instant> cleanSince, Duration holdDown, RegionId region, CdnId cdn) {
+    boolean over(TargetState.Away left, RegionId region, CdnId cdn) {
         // What is remembered does not contain the verdict of this round yet.
-        return cleanSince
-                .filter(clean -> cleanSince(cleanSince, region, cdn).isPresent())
-                .filter(clean -> !now.isBefore(clean.plus(holdDown))
+        return left.cleanSince()
+                .filter(clean -> cleanSince(left.cleanSince(), region, cdn).isPresent())
+                .filter(clean -> !now.isBefore(clean.plus(left.holdDown()))
                         || (!now.isBefore(clean.plus(WORSE_AFTER)) && othersAreWorse(region, cdn)))
                 .isPresent();
     }

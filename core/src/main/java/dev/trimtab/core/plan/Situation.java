@@ -23,6 +23,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 
 /**
@@ -150,45 +151,45 @@ public record Situation(
 
     /** A copy in which every gate is open and every origin behind a gate is healthy. */
     Situation withOpenGates() {
+        return copy(
+                assumedHealthy((region, cdn) -> gates.containsKey(cdn)),
+                interventions,
+                current,
+                targetStates,
+                new TreeMap<>(),
+                now);
+    }
+
+    /** Verdicts in which some targets count as healthy, whatever is known of them. Sorry pages have no health. */
+    SortedMap<RegionId, SortedMap<CdnId, Verdict>> assumedHealthy(BiPredicate<RegionId, CdnId> which) {
         TreeMap<RegionId, SortedMap<CdnId, Verdict>> assumed = new TreeMap<>();
-        verdicts.forEach((region, byCdn) -> {
-            TreeMap<CdnId, Verdict> all = new TreeMap<>(byCdn);
-            gates.keySet().forEach(cdn -> all.computeIfPresent(cdn, (id, verdict) -> verdict.assumedHealthy()));
+        for (RegionId region : regions) {
+            TreeMap<CdnId, Verdict> all = new TreeMap<>(verdicts(region));
+            cdns().filter(cdn -> !sorryPage(cdn) && which.test(region, cdn))
+                    .forEach(cdn -> all.computeIfPresent(cdn, (same, verdict) -> verdict.assumedHealthy()));
             assumed.put(region, all);
-        });
-        return copy(assumed, interventions, current, targetStates, new TreeMap<>());
+        }
+        return assumed;
     }
 
     /** A copy with other interventions. */
     public Situation with(Interventions others) {
-        return copy(verdicts, others, current, targetStates, gates);
+        return copy(verdicts, others, current, targetStates, gates, now);
     }
 
     /** A copy in which this plan is published. */
     Situation after(Plan plan) {
-        return copy(verdicts, interventions, Optional.of(plan), targetStates, gates);
+        return copy(verdicts, interventions, Optional.of(plan), targetStates, gates, now);
     }
 
     /** A copy with other verdicts and other states. */
     Situation as(SortedMap<RegionId, SortedMap<CdnId, Verdict>> others, TargetStates states) {
-        return copy(others, interventions, current, states, gates);
+        return copy(others, interventions, current, states, gates, now);
     }
 
     /** A copy at another time, with other verdicts. */
     Situation at(SortedMap<RegionId, SortedMap<CdnId, Verdict>> others, Instant time) {
-        return new Situation(
-                spec,
-                name,
-                regions,
-                others,
-                interventions,
-                current,
-                changed,
-                targetStates,
-                division,
-                signals,
-                gates,
-                time);
+        return copy(others, interventions, current, targetStates, gates, time);
     }
 
     private Situation copy(
@@ -196,9 +197,10 @@ public record Situation(
             Interventions operators,
             Optional<Plan> published,
             TargetStates states,
-            SortedMap<CdnId, OriginGate> closed) {
+            SortedMap<CdnId, OriginGate> closed,
+            Instant time) {
         return new Situation(
-                spec, name, regions, health, operators, published, changed, states, division, signals, closed, now);
+                spec, name, regions, health, operators, published, changed, states, division, signals, closed, time);
     }
 
     /** The CDNs of the name, in an order that does not depend on the configuration file. */
@@ -295,10 +297,7 @@ public record Situation(
         Duration holdDown = standing.relapses().holdDown(name.failback(), now);
         Instant over = now.minus(holdDown);
         TargetState.Out rested = new TargetState.Out(over, holdDown, Optional.of(over));
-        return standing.with(
-                standing.state() instanceof TargetState.Drained drained
-                        ? drained.failed().orElse(rested)
-                        : rested);
+        return standing.with(standing.state().out().orElse(rested));
     }
 
     TargetState state(RegionId region, CdnId cdn) {

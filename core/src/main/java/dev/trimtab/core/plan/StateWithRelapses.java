@@ -54,7 +54,7 @@ public record StateWithRelapses(TargetState state, TargetState.Relapses relapses
 
     /** Whether users left it, completely or partly, and do not return yet. */
     public boolean away() {
-        return state instanceof TargetState.Out || state instanceof TargetState.Eased;
+        return state instanceof TargetState.Away;
     }
 
     /** Whether users left it because of a fault. After a drain or at a new weight, they come in steps without one. */

@@ -147,14 +147,6 @@ public final class TargetComparison {
                                 >= GAIN_999 * randomError(left, left.ratio(), taken, taken.ratio()));
     }
 
-    /** Whether enough requests fail or are slow for any move to help. A quick check before the exact one. */
-    static boolean mayGain(Verdict from) {
-        Evidence left = from.evidence();
-        return left.trimmed().ratio() >= GAIN_MIN
-                || left.fresh().ratio() >= GAIN_MIN
-                || left.latencyFactor() > LATENCY_LIMIT;
-    }
-
     /** Whether a partial move helps: certainly fewer requests fail, or they are answered much faster. */
     static boolean gains(Verdict from, Verdict to) {
         Evidence left = from.evidence();

@@ -116,7 +116,7 @@ public final class TargetMemory {
         boolean steps = after > before && isStep(region, cdn);
         StateWithRelapses counted =
                 standing.afterFault() ? standing.with(standing.relapses().back(now)) : standing;
-        boolean begun = steps || left instanceof TargetState.Returning || returns.over(left, region, cdn);
+        boolean begun = steps || !(left instanceof TargetState.Away away) || returns.over(away, region, cdn);
         if (begun
                 && situation.pin(region).isEmpty()
                 && situation.verdict(region, cdn).state().usable()
@@ -156,15 +156,10 @@ public final class TargetMemory {
 
     /** For a CDN that is drained: the state in which it was out before, with the present progress of its hold-down. */
     private Optional<TargetState.Out> failed(StateWithRelapses standing, RegionId region, CdnId cdn) {
-        Optional<TargetState.Out> out = switch (standing.state()) {
-            case TargetState.Out present -> Optional.of(present);
-            case TargetState.Drained drained -> drained.failed();
-            case TargetState.In in -> Optional.empty();
-            case TargetState.Eased eased -> Optional.empty();
-            case TargetState.Returning returning -> Optional.empty();
-        };
         boolean fails = situation.verdict(region, cdn).state() == Verdict.State.UNHEALTHY;
-        return out.or(() -> Optional.of(
+        return standing.state()
+                .out()
+                .or(() -> Optional.of(
                                 new TargetState.Out(now, standing.relapses().holdDown(failback, now), Optional.empty()))
                         .filter(any -> fails))
                 .map(failed -> noted(standing, failed, region, cdn));

@@ -18,6 +18,25 @@ public sealed interface TargetState {
         return Optional.empty();
     }
 
+    /** The state in which users have left because of a fault, also during a drain. */
+    default Optional<Out> out() {
+        return this instanceof Drained drained
+                ? drained.failed()
+                : this instanceof Out out ? Optional.of(out) : Optional.empty();
+    }
+
+    /** Users left it, completely or partly, and do not return yet. */
+    sealed interface Away extends TargetState {
+        Duration holdDown();
+
+        Optional<Instant> cleanSince();
+
+        @Override
+        default Optional<Instant> returnsAt() {
+            return cleanSince().map(clean -> clean.plus(holdDown()));
+        }
+    }
+
     /** In use: gets users by its weight. */
     record In() implements TargetState {}
 
@@ -31,15 +50,10 @@ public sealed interface TargetState {
      *     controller starts, and {@code since} outlasts a recovery
      */
     record Out(Instant since, Duration holdDown, Optional<Instant> cleanSince, Optional<Instant> failingSince)
-            implements TargetState {
+            implements Away {
         /** A CDN that is healthy now, or has failed all the time. */
         public Out(Instant since, Duration holdDown, Optional<Instant> cleanSince) {
             this(since, holdDown, cleanSince, cleanSince.isPresent() ? Optional.empty() : Optional.of(since));
-        }
-
-        @Override
-        public Optional<Instant> returnsAt() {
-            return cleanSince.map(clean -> clean.plus(holdDown));
         }
 
         /** The hold-down for messages, in minutes when they are whole. */
@@ -65,12 +79,7 @@ public sealed interface TargetState {
      * @param holdDown how long it must be healthy before users return
      * @param cleanSince since when it has been healthy; reset by every other verdict
      */
-    record Eased(int capBp, Instant steppedAt, Duration holdDown, Optional<Instant> cleanSince) implements TargetState {
-        @Override
-        public Optional<Instant> returnsAt() {
-            return cleanSince.map(clean -> clean.plus(holdDown));
-        }
-
+    record Eased(int capBp, Instant steppedAt, Duration holdDown, Optional<Instant> cleanSince) implements Away {
         @Override
         public TargetState upTo(Instant now) {
             return new Eased(

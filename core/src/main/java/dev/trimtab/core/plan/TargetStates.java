@@ -102,10 +102,6 @@ public record TargetStates(SortedMap<Key, StateWithRelapses> byRegionAndCdn) {
     }
 
     private Optional<Instant> failingSince(Verdict verdict) {
-        TargetState state = of(verdict.region(), verdict.target().cdn()).state();
-        Optional<TargetState.Out> out = state instanceof TargetState.Drained drained
-                ? drained.failed()
-                : state instanceof TargetState.Out left ? Optional.of(left) : Optional.empty();
-        return out.flatMap(TargetState.Out::failingSince);
+        return of(verdict.region(), verdict.target().cdn()).state().out().flatMap(TargetState.Out::failingSince);
     }
 }

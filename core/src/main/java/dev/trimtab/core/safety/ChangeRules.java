@@ -165,9 +165,7 @@ final class ChangeRules {
     }
 
     private static boolean leavesSorryPage(SafetyReview.Input input) {
-        return input.name().targets().stream()
-                .map(TargetSpec::cdn)
-                .filter(cdn -> input.spec().cdn(cdn).kind() == CdnKind.STATIC)
+        return input.targets(CdnKind.STATIC)
                 .anyMatch(cdn -> input.regionsLeaving(cdn).findAny().isPresent());
     }
 

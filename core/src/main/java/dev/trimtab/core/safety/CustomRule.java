@@ -1,17 +1,14 @@
 package dev.trimtab.core.safety;
 
-import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.observe.Reading;
 import dev.trimtab.core.plan.Move;
 import dev.trimtab.core.spec.CdnKind;
 import dev.trimtab.core.spec.Fact;
 import dev.trimtab.core.spec.SafetyRuleSpec;
-import dev.trimtab.core.spec.TargetSpec;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * A safety rule from the configuration. It blocks automation while the value of its fact is unknown. There are two exceptions
@@ -32,7 +29,8 @@ final class CustomRule {
     }
 
     private RuleResult evaluate(SafetyReview.Input input) {
-        if (spec.fact().ofOriginLoad() && origins(input).findAny().isEmpty()) {
+        if (spec.fact().ofOriginLoad()
+                && input.targets(CdnKind.ORIGIN).findAny().isEmpty()) {
             return rule.allows("no target of the name is an origin");
         }
         Facts.Value value = new Facts(input).of(spec.fact(), spec.cdn());
@@ -60,7 +58,7 @@ final class CustomRule {
 
     /** Whether the fact is calculated from a signal that is configured, but has no value. */
     private boolean lacksSignal(SafetyReview.Input input) {
-        boolean requests = origins(input)
+        boolean requests = input.targets(CdnKind.ORIGIN)
                 .map(input.context().signals()::of)
                 .anyMatch(read -> read.requests() instanceof Reading.Unknown);
         boolean others = input.name().targets().stream()
@@ -73,16 +71,7 @@ final class CustomRule {
 
     /** Whether users leave a failing target, and none of them goes to an origin. */
     private static boolean leavesOriginsAlone(SafetyReview.Input input) {
-        return failover(input)
-                && input.wanted().shares().keySet().stream()
-                        .allMatch(region -> origins(input)
-                                .allMatch(cdn -> input.wanted().in(region).of(cdn) <= input.before(region, cdn)));
-    }
-
-    private static Stream<CdnId> origins(SafetyReview.Input input) {
-        return input.name().targets().stream()
-                .map(TargetSpec::cdn)
-                .filter(cdn -> input.spec().cdn(cdn).kind() == CdnKind.ORIGIN);
+        return failover(input) && input.targets(CdnKind.ORIGIN).noneMatch(input::gains);
     }
 
     private RuleResult known(SafetyReview.Input input, Facts.Value.Range range) {

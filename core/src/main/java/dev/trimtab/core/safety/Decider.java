@@ -239,7 +239,7 @@ public final class Decider {
 
     private Optional<Outcome> held(Intervention one, RegionId region, Interventions older) {
         Plan current = situation.withoutRemovedRegions();
-        TreeMap<RegionId, Shares> shares = new TreeMap<>(current.shares());
+        Plan asked = current;
         List<RuleResult> results = List.of();
         if (one instanceof Intervention.Drain drain && current.in(region).of(drain.cdn()) > 0) {
             // The API refuses it, too.
@@ -250,20 +250,17 @@ public final class Decider {
                             .stream()
                             .toList();
         } else if (one instanceof Intervention.Pin pin && newest(pin, region)) {
-            shares.put(region, pin.shares());
-            Plan pinned = new Plan(current.name(), shares, new TreeMap<>());
-            if (!pinned.sameSharesAs(current)) {
-                results = toNewFault(pin, region)
-                        .map(List::of)
-                        .orElseGet(
-                                () -> SafetyReview.examine(input.review(Optional.of(current), pinned, Move.OPERATOR)));
+            asked = current.with(region, pin.shares());
+            if (!asked.sameSharesAs(current)) {
+                SafetyReview.Input review = input.review(Optional.of(current), asked, Move.OPERATOR);
+                results = toNewFault(pin, region).map(List::of).orElseGet(() -> SafetyReview.examine(review));
             }
         }
         Optional<RuleResult> hold = hold(results);
         if (hold.isEmpty()) {
             return Optional.empty();
         }
-        Plan wanted = PlanReasons.explained(situation, new Plan(current.name(), shares, new TreeMap<>()), notes);
+        Plan wanted = PlanReasons.explained(situation, asked, notes);
         return Optional.of(decided(
                 wanted, Move.OPERATOR, Decision.Disposition.HOLD, hold.get().reason(), results, Optional.empty()));
     }

@@ -9,7 +9,6 @@ import dev.trimtab.core.observe.Reading;
 import dev.trimtab.core.plan.Plan;
 import dev.trimtab.core.spec.CdnKind;
 import dev.trimtab.core.spec.Fact;
-import dev.trimtab.core.spec.TargetSpec;
 import java.time.Duration;
 import java.util.List;
 import java.util.LongSummaryStatistics;
@@ -53,7 +52,10 @@ final class Facts {
             case SHARE_MOVED -> overRegions(input::moved);
             case CHANGES_LAST_HOUR -> Value.of(input.changesWithinHour().size());
             case NAMES_CHANGING -> Value.of(namesChanging());
-            case ORIGIN_SHARE -> overRegions(region -> shareOf(region, CdnKind.ORIGIN));
+            case ORIGIN_SHARE ->
+                overRegions(region -> input.targets(CdnKind.ORIGIN)
+                        .mapToLong(input.wanted().in(region)::of)
+                        .sum());
             case ORIGIN_PROJECTED_SHARE -> projected();
             case ORIGIN_RPS -> originRps();
             case ORIGIN_PROJECTED_RPS -> projectedRps();
@@ -109,14 +111,6 @@ final class Facts {
                         new Value.NotKnown("fewer than " + input.name().quorum().reporting() + " networks report"));
     }
 
-    private long shareOf(RegionId region, CdnKind kind) {
-        return input.name().targets().stream()
-                .map(TargetSpec::cdn)
-                .filter(cdn -> input.spec().cdn(cdn).kind() == kind)
-                .mapToLong(cdn -> input.wanted().in(region).of(cdn))
-                .sum();
-    }
-
     private Value projected() {
         SortedSet<CdnId> unknown = new TreeSet<>(input.capacityLimits().unknownCaches());
         // The signal of a CDN without users has no data, and none is needed.
@@ -140,10 +134,7 @@ final class Facts {
 
     private Value originRps() {
         LoadSignals signals = input.context().signals();
-        List<CdnId> origins = input.name().targets().stream()
-                .map(TargetSpec::cdn)
-                .filter(cdn -> input.spec().cdn(cdn).kind() == CdnKind.ORIGIN)
-                .toList();
+        List<CdnId> origins = input.targets(CdnKind.ORIGIN).toList();
         // With several, cache misses cannot be assigned to one of them.
         if (origins.size() != 1) {
             return new Value.NotKnown("the name does not have exactly one origin among its targets");

@@ -8,9 +8,11 @@ import dev.trimtab.core.plan.CapacityLimits;
 import dev.trimtab.core.plan.Move;
 import dev.trimtab.core.plan.Plan;
 import dev.trimtab.core.plan.Situation;
+import dev.trimtab.core.spec.CdnKind;
 import dev.trimtab.core.spec.NameSpec;
 import dev.trimtab.core.spec.SafetyRuleSpec;
 import dev.trimtab.core.spec.Spec;
+import dev.trimtab.core.spec.TargetSpec;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -96,6 +98,19 @@ public final class SafetyReview {
         /** Share of a CDN in a region before the change, in basis points. */
         int before(RegionId region, CdnId cdn) {
             return current.map(plan -> plan.in(region).of(cdn)).orElse(0);
+        }
+
+        /** The targets of the name that are of this kind. */
+        Stream<CdnId> targets(CdnKind kind) {
+            return name().targets().stream()
+                    .map(TargetSpec::cdn)
+                    .filter(cdn -> spec().cdn(cdn).kind() == kind);
+        }
+
+        /** Whether a CDN gains share in any region. */
+        boolean gains(CdnId cdn) {
+            return wanted.shares().keySet().stream()
+                    .anyMatch(region -> wanted.in(region).of(cdn) > before(region, cdn));
         }
 
         /** The regions in which a CDN loses share. */

@@ -12,6 +12,7 @@ import dev.trimtab.core.spec.CdnKind;
 import dev.trimtab.core.spec.NameSpec;
 import dev.trimtab.core.spec.Spec;
 import dev.trimtab.core.spec.TargetSpec;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -87,9 +88,6 @@ public final class TargetRules {
     /** Shares are whole basis points, so a plan that fills the limit of an origin may exceed it by this much. */
     private static final int ROUNDING_BP = 10;
 
-    /** The first step of a return. */
-    private static final int TRICKLE_BP = 100;
-
     private TargetRules() {}
 
     private static RuleResult neverEmpty(SafetyReview.Input input) {
@@ -122,9 +120,8 @@ public final class TargetRules {
     }
 
     private static RuleResult allTargetsRed(SafetyReview.Input input) {
-        long targets = input.name().targets().stream()
-                .filter(target -> input.spec().cdn(target.cdn()).kind() != CdnKind.STATIC)
-                .count();
+        long targets =
+                input.name().targets().size() - input.targets(CdnKind.STATIC).count();
         if (allTargetsFail(input.spec(), input.name(), input.verdicts()) && !onlyToSorryPage(input)) {
             return ALL_TARGETS_RED.holds(
                     "all " + targets + " targets fail at the same time, so the origin or our own probes are suspect");
@@ -168,17 +165,11 @@ public final class TargetRules {
 
     /** Whether only a sorry page gains users. It works even while all targets fail. */
     private static boolean onlyToSorryPage(SafetyReview.Input input) {
-        boolean moves = false;
-        for (RegionId region : input.wanted().shares().keySet()) {
-            for (TargetSpec target : input.name().targets()) {
-                boolean gains = input.wanted().in(region).of(target.cdn()) > input.before(region, target.cdn());
-                if (gains && input.spec().cdn(target.cdn()).kind() != CdnKind.STATIC) {
-                    return false;
-                }
-                moves |= gains;
-            }
-        }
-        return moves;
+        List<CdnId> gaining = input.name().targets().stream()
+                .map(TargetSpec::cdn)
+                .filter(input::gains)
+                .toList();
+        return !gaining.isEmpty() && input.targets(CdnKind.STATIC).toList().containsAll(gaining);
     }
 
     private static RuleResult quorum(SafetyReview.Input input) {
@@ -244,14 +235,10 @@ public final class TargetRules {
 
     /** How many usable edges have share in a region. */
     static long liveEdges(SafetyReview.Input input, RegionId region, Plan plan) {
-        SortedMap<CdnId, Verdict> verdicts = input.verdicts(region);
-        return plan.in(region).bp().keySet().stream()
-                .filter(cdn -> input.name().target(cdn).isPresent())
-                .filter(cdn -> input.spec().cdn(cdn).kind() == CdnKind.EDGE)
-                .filter(cdn -> {
-                    Verdict verdict = verdicts.get(cdn);
-                    return verdict != null && verdict.state().usable();
-                })
+        return input.targets(CdnKind.EDGE)
+                .filter(cdn -> plan.in(region).of(cdn) > 0)
+                .flatMap(cdn -> input.verdict(region, cdn).stream())
+                .filter(verdict -> verdict.state().usable())
                 .count();
     }
 
@@ -287,10 +274,11 @@ public final class TargetRules {
                                 + " in requests per second is not checked, the demand is unknown");
     }
 
-    /** The first 1 % of a return may use the headroom: it warms the cache for the later steps. */
+    /** Whether a step of a return is so small that it may use the headroom. */
     private static boolean trickle(SafetyReview.Input input) {
         return input.move() == Move.RETURN
-                && input.wanted().shares().keySet().stream().allMatch(region -> input.moved(region) <= TRICKLE_BP);
+                && input.wanted().shares().keySet().stream()
+                        .allMatch(region -> input.moved(region) <= CapacityLimits.TRICKLE_BP);
     }
 
     /** Whether no smaller change is possible: before the first publication, or when a failover cannot be divided. */
