@@ -114,6 +114,8 @@ public final class FakeDnsProvider implements DnsProvider {
         record Foreign(String text, List<Snapshot.HeldAnswer> answers, long version) implements Held {}
     }
 
+    private volatile String obstacle = "";
+
     public FakeDnsProvider(ProviderId id, Capabilities capabilities) {
         this.id = id;
         this.capabilities = capabilities;
@@ -132,6 +134,11 @@ public final class FakeDnsProvider implements DnsProvider {
     /** Refuses all writes of this name from now on; an empty reason accepts them again. */
     public synchronized void refuse(SteeredName name, String reason) {
         refused.put(name, reason);
+    }
+
+    /** Refuses every plan from now on, as adapters do after a change of type; an empty reason accepts them again. */
+    public void obstruct(String reason) {
+        obstacle = reason;
     }
 
     /** Replaces the records of the name by a foreign one, with the answers that this adapter understands. */
@@ -254,6 +261,9 @@ public final class FakeDnsProvider implements DnsProvider {
         Optional<Proposal.Refused> refusal = Proposal.refusal(wanted, current);
         if (refusal.isPresent()) {
             return refusal.get();
+        }
+        if (!obstacle.isEmpty()) {
+            return new Proposal.Refused(obstacle);
         }
         if (!capabilities.types().contains(wanted.type())) {
             return new Proposal.Refused(id + " cannot hold " + wanted.type());

@@ -409,7 +409,11 @@ record SyncDecision(
 
     /** Notes what users get from records of another writer. */
     private SyncStatus answering(SyncStatus after, Snapshot held) {
-        return after.answering(held.plan(desired.name()), ttl(held), now);
+        return answering(after, held, SyncStatus.Writer.ANOTHER);
+    }
+
+    private SyncStatus answering(SyncStatus after, Snapshot held, SyncStatus.Writer writer) {
+        return after.answering(writer, held.plan(desired.name()), ttl(held), now);
     }
 
     // ---- the plan in the records ----
@@ -566,10 +570,14 @@ record SyncDecision(
     }
 
     private Next foreign(Snapshot held, String reason) {
+        SyncStatus.Writer writer =
+                ours(held).equals(Generation.NONE) ? SyncStatus.Writer.ANOTHER : SyncStatus.Writer.TRIMTAB;
         // If the records were ours before, a single read without our mark may be wrong.
         return before.inSync()
                 ? waits(RETRY_FIRST, reason)
-                : leave(answering(before.foreign(reason, now), held), problem(Event.Type.FOREIGN_RECORDS, reason));
+                : leave(
+                        answering(before.foreign(reason, now), held, writer),
+                        problem(Event.Type.FOREIGN_RECORDS, reason));
     }
 
     /** @param news reported once */

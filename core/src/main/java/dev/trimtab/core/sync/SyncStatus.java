@@ -46,13 +46,14 @@ public record SyncStatus(
         Optional<Hold> hold,
         Optional<Others> others) {
     /**
-     * Records of another writer.
+     * Records that users get instead of the plan.
      *
+     * @param writer Trimtab when they have our mark, but the adapter refuses to replace them
      * @param shares what they answer; empty when they are not understood, or when an answer belongs to no target
      * @param ttl how long resolvers keep them
      * @param since when they were first read
      */
-    public record Others(Optional<Plan> shares, Duration ttl, Instant since) {}
+    public record Others(Writer writer, Optional<Plan> shares, Duration ttl, Instant since) {}
 
     /** Who wrote records. */
     public enum Writer {
@@ -298,10 +299,16 @@ public record SyncStatus(
                         State.BLOCKED, attempts + 1, now.plus(SyncDecision.RETRY_MAX), reason, sent, Optional.empty());
     }
 
-    /** Another writer's records answer these shares. */
-    SyncStatus answering(Optional<Plan> shares, Duration ttl, Instant now) {
-        return others(
-                Optional.of(new Others(shares, ttl, others.map(Others::since).orElse(now))));
+    /** Whether the records have our mark, but the adapter refuses to replace them. An adoption does not help then. */
+    public boolean obstructed() {
+        return state == State.BLOCKED
+                && others.filter(records -> records.writer() == Writer.TRIMTAB).isPresent();
+    }
+
+    /** Records that are not those of the plan answer these shares. */
+    SyncStatus answering(Writer writer, Optional<Plan> shares, Duration ttl, Instant now) {
+        return others(Optional.of(
+                new Others(writer, shares, ttl, others.map(Others::since).orElse(now))));
     }
 
     /** No other writer's records answer. */

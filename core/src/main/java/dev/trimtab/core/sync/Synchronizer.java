@@ -405,7 +405,12 @@ public final class Synchronizer {
                 Instant now = ports.now();
                 state.update(before -> ours.isPresent() || held.answersNothing()
                         ? before.read().answeringOurs()
-                        : before.read().answering(held.plan(name), held.ttl().orElse(name.ttl()), now));
+                        : before.read()
+                                .answering(
+                                        SyncStatus.Writer.ANOTHER,
+                                        held.plan(name),
+                                        held.ttl().orElse(name.ttl()),
+                                        now));
                 state.nextReadAt = Optional.of(now.plus(REREAD_EVERY));
                 state.firstRead = Optional.of(new FirstRead(ours));
             }

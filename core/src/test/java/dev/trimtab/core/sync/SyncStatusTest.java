@@ -52,7 +52,7 @@ class SyncStatusTest {
         SyncStatus others = SyncStatus.unknown(World.DNS)
                 .holds(set(1), NOW)
                 .foreign("not ours", NOW)
-                .answering(Optional.empty(), HOUR, NOW.plusSeconds(10));
+                .answering(SyncStatus.Writer.ANOTHER, Optional.empty(), HOUR, NOW.plusSeconds(10));
         SyncStatus status = others.holds(set(2), NOW.plusSeconds(20));
 
         assertThat(status.others()).isEmpty();

@@ -479,6 +479,9 @@ public final class ActiveAlerts {
             until = cachedUntil(provider, written)
                     .map(at -> Sentence.CHANGE_IS_CACHED.with("until", Times.of(at, round.at())))
                     .orElse("");
+        } else if (written.stream().allMatch(name -> is(name, view -> obstructed(view, provider)))) {
+            what = Sentence.FOREIGN;
+            help = Blockers.forObstructed();
         } else if (written.stream().allMatch(name -> is(name, NameView::foreign))) {
             // Records from before the takeover, or put back by `release --restore`: no other writer is at work.
             what = Sentence.FOREIGN;
@@ -518,6 +521,11 @@ public final class ActiveAlerts {
     private static boolean restored(NameView name, String provider) {
         return name.syncStatuses().values().stream()
                 .anyMatch(status -> status.provider().value().equals(provider) && status.inSync());
+    }
+
+    private static boolean obstructed(NameView name, String provider) {
+        return name.syncStatuses().values().stream()
+                .anyMatch(status -> status.provider().value().equals(provider) && status.obstructed());
     }
 
     /** Whether an operator has taken over the reported records since: they are ours now, whatever else is the matter. */

@@ -399,11 +399,23 @@ final class Blockers {
         }
         return name.syncStatuses().values().stream()
                 .findFirst()
-                .map(status -> new Blocker(
-                        Kind.PROVIDER,
-                        status.provider().value(),
-                        Sentence.NOT_OURS.with("reason", Phrases.reason(status.trouble())),
-                        new Remedy.Adopt(name.spec().name(), "")));
+                .map(status -> status.obstructed()
+                        ? obstructed(status)
+                        : new Blocker(
+                                Kind.PROVIDER,
+                                status.provider().value(),
+                                Sentence.NOT_OURS.with("reason", Phrases.reason(status.trouble())),
+                                new Remedy.Adopt(name.spec().name(), "")));
+    }
+
+    /** What helps where records are ours, but no plan can replace them, such as after a change of their type. */
+    static Remedy forObstructed() {
+        return new Remedy.Advice(Sentence.CHANGE_CONFIGURATION.text() + ", " + Sentence.OR_AT_PROVIDER.text());
+    }
+
+    private static Blocker obstructed(SyncStatus status) {
+        return provider(status.provider().value(), Sentence.NOT_WRITABLE, status.trouble())
+                .with(forObstructed());
     }
 
     private Optional<Blocker> noLeader() {

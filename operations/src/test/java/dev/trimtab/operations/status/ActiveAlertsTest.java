@@ -113,6 +113,26 @@ class ActiveAlertsTest {
     }
 
     @Test
+    void alerts_about_our_records_that_no_plan_can_replace_name_the_cause_and_no_adoption() {
+        run(Duration.ofMinutes(1));
+        world.provider.obstruct("the type has changed");
+        world.restart();
+        world.fail(A, FailureClass.STATUS);
+        run(Duration.ofMinutes(3));
+
+        assertThat(seen().lasting())
+                .containsOnlyKeys("external-change/dns", "failover-blocked/provider dns")
+                .allSatisfy((key, alert) -> assertThat(alert.sentence())
+                        .contains("the type has changed", "change the configuration, or change the records")
+                        .doesNotContain("adopt", "not Trimtab's"));
+
+        world.provider.obstruct("");
+        run(Duration.ofMinutes(1));
+        assertThat(world.view().syncStatuses().get(World.DNS).inSync()).isTrue();
+        assertThat(seen().lasting()).containsOnlyKeys("failover/edge-a");
+    }
+
+    @Test
     void the_alert_about_foreign_records_ends_when_the_plan_has_replaced_them() {
         world.provider.putForeign(WWW, "CNAME elsewhere.example.net.");
         run(Duration.ofMinutes(1));

@@ -28,8 +28,15 @@ public final class Replacement {
                 .or(() -> ours.stream()
                         .filter(type -> !wanted.contains(type) && !(addresses && ADDRESSES.contains(type)))
                         .findFirst()
-                        .map(type -> name + " has " + type
-                                + " records and the plan has none: a record type is only replaced and never removed"));
+                        .map(type -> otherType(name, type, addresses ? "addresses" : "a CNAME")));
+    }
+
+    /** Usually the configuration has changed. Its targets' addresses set the type, too. */
+    private static String otherType(SteeredName name, String held, String wanted) {
+        return name + " has " + held + " records, but its configuration needs " + wanted
+                + ". Trimtab never changes the type, so it writes nothing there, not even a failover. Make `type` and the"
+                + " targets' addresses match the records. To change the type, remove the name from the configuration,"
+                + " retire it, and add it again; it has no answer meanwhile";
     }
 
     /** The reason why a name must not be changed while it has these foreign records; empty when there are none. */

@@ -349,7 +349,7 @@ class AzureDnsFaultsTest extends AzureTestCase {
         write(set(RECORD, 1, 10_000));
         assertThat(provider.plan(addresses(RECORD, 2, 10_000), read(provider, RECORD))
                         .toString())
-                .contains("Refused", "never removed");
+                .contains("Refused", "never changes the type");
     }
 
     // ---- many names ----

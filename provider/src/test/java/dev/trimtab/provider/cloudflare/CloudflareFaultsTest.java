@@ -357,7 +357,7 @@ class CloudflareFaultsTest extends CloudflareTestCase<CloudflareProvider> {
         write(set(NAME, 1, 10_000));
         assertThat(provider.plan(addresses(NAME, 2, 10_000), read(provider, NAME))
                         .toString())
-                .contains("Refused", "has CNAME records and the plan has none");
+                .contains("Refused", "has CNAME records, but its configuration needs addresses");
         SteeredName elsewhere = SteeredName.of("www.elsewhere.example");
         assertThat(provider.plan(set(elsewhere, 1, 10_000), Snapshot.absent(elsewhere))
                         .toString())

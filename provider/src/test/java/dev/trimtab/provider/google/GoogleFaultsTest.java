@@ -291,7 +291,7 @@ class GoogleFaultsTest extends GoogleTestCase {
         write(set(NAME, 1, 10_000));
         assertThat(provider.plan(addresses(NAME, 2, 10_000), read(provider, NAME))
                         .toString())
-                .contains("CNAME", "never removed");
+                .contains("CNAME", "never changes the type");
     }
 
     private String refused(RecordSet wanted) {

@@ -238,6 +238,10 @@ class Ns1FaultsTest extends Ns1TestCase {
         write(set(NAME, 1, 10_000));
         assertThat(provider.plan(addresses(NAME, 2, 10_000), read(provider, NAME))
                         .toString())
-                .contains("has CNAME records and the plan has none", "never removed");
+                .contains(
+                        "has CNAME records, but its configuration needs addresses",
+                        "not even a failover",
+                        "Make `type`",
+                        "retire it");
     }
 }

@@ -290,7 +290,7 @@ class Route53FaultsTest extends Route53TestCase {
         write(set(NAME, 1, 10_000));
         assertThat(provider.plan(addresses(NAME, 2, 10_000), read(provider, NAME))
                         .toString())
-                .contains("CNAME", "never removed");
+                .contains("CNAME", "never changes the type");
     }
 
     @Test
@@ -318,7 +318,7 @@ class Route53FaultsTest extends Route53TestCase {
         write(addresses(NAME, 1, 10_000));
 
         assertThat(provider.plan(set(NAME, 2, 10_000), read(provider, NAME)).toString())
-                .contains("Refused", "never removed");
+                .contains("Refused", "its configuration needs a CNAME");
     }
 
     // ---- status of changes ----
