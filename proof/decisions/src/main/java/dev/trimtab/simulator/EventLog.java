@@ -1,10 +1,10 @@
 package dev.trimtab.simulator;
 
 import dev.trimtab.core.event.Event;
+import dev.trimtab.core.name.Sha256;
 import dev.trimtab.core.records.RecordSet;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -21,18 +21,10 @@ import java.util.stream.Collectors;
 final class EventLog {
     private static final int KEPT = 400;
 
-    private final MessageDigest digest;
+    private final MessageDigest digest = Sha256.begin();
     private final Deque<String> newest = new ArrayDeque<>();
     private final Map<Event.Type, Integer> counts = new EnumMap<>(Event.Type.class);
     private final List<String> writes = new ArrayList<>();
-
-    EventLog() {
-        try {
-            digest = MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException impossible) {
-            throw new IllegalStateException("every JDK supports SHA-256", impossible);
-        }
-    }
 
     void add(Instant now, String who, Event event) {
         counts.merge(event.type(), 1, Integer::sum);

@@ -1,11 +1,10 @@
 package dev.trimtab.sim.render;
 
+import dev.trimtab.core.name.Sha256;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
 import java.util.function.Consumer;
 
@@ -78,11 +77,6 @@ final class HtmlPage {
 
     /** The hash of the style sheet as browsers see it. The style sheet contains no characters that would be escaped. */
     private static String hash(String style) {
-        try {
-            byte[] digest = MessageDigest.getInstance("SHA-256").digest(style.getBytes(StandardCharsets.UTF_8));
-            return Base64.getEncoder().encodeToString(digest);
-        } catch (NoSuchAlgorithmException missing) {
-            throw new IllegalStateException("every JDK supports SHA-256", missing);
-        }
+        return Base64.getEncoder().encodeToString(Sha256.begin().digest(style.getBytes(StandardCharsets.UTF_8)));
     }
 }

@@ -1,9 +1,9 @@
 package dev.trimtab.sim.replay;
 
+import dev.trimtab.core.name.Sha256;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 
 /**
  * Reproducible random numbers that other implementations can calculate: the first eight bytes of the SHA-256 hash of
@@ -13,20 +13,12 @@ final class DeterministicSampling {
     /** Length of three numbers and two bars. */
     private static final int NUMBERS_MAX = 40;
 
-    private final MessageDigest digest;
+    private final MessageDigest digest = Sha256.begin();
     private final StringBuilder text = new StringBuilder();
     /** Buffer for the text of a probe, so that each probe needs one call of the digest. */
     private byte[] buffer = new byte[128];
 
     private int length;
-
-    DeterministicSampling() {
-        try {
-            digest = MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException impossible) {
-            throw new IllegalStateException("every JDK supports SHA-256", impossible);
-        }
-    }
 
     /** A number from 0 to 1. */
     double draw(Object... fields) {
