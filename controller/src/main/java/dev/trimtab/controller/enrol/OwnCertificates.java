@@ -75,8 +75,8 @@ public final class OwnCertificates {
             // Without its key the gateway does not listen.
             key(gateway.key());
         }
+        // Keeps the present hosts, so only a new host causes a renewal.
         Set<GeneralName> names = new LinkedHashSet<>(present.map(PkiHosts::of).orElse(List.of()));
-
         for (String host : hosts) {
             names.add(PkiHosts.parse(host)
                     .orElseThrow(() -> new IOException(host + " is neither a host name nor an IP address")));

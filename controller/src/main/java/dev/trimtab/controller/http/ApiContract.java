@@ -47,8 +47,10 @@ record ApiContract(JsonObject json, List<Operation> operations) {
      * @param permission empty when it needs no token
      * @param query its query parameters by name
      * @param streams whether its answer has no end, and so no time limit: {@code x-stream}
-     * @param bodyBytesMax {@code x-body-bytes-max}. Configurations need more than other bodies; callers without a token get only what two public keys, or a code of an identity provider, need
-     * @param millisMax for receiving and answering it: {@code x-seconds-max}. That of a sign-in covers three requests to the identity provider
+     * @param bodyBytesMax {@code x-body-bytes-max}. A configuration with ten thousand names has some megabytes. Callers
+     *     without a token get little: enough for two public keys, or for an identity provider's code of 2 KB
+     * @param millisMax the time for receiving and answering it: {@code x-seconds-max}. A sign-in gets enough for three
+     *     requests to the identity provider
      */
     record Operation(
             String id,

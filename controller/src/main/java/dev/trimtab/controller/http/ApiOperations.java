@@ -38,7 +38,7 @@ final class ApiOperations {
     private final GivenAnswers given;
     private final Map<String, Consumer<Route>> functions = new TreeMap<>();
 
-    /** Apart from the others, so that an operation whose permission was forgotten stops the start, and is not open to everybody. */
+    /** A map of its own: if the contract lacks a permission by mistake, the start fails, and the operation is not open to all. */
     private final Map<String, Consumer<Route>> withoutToken = new TreeMap<>();
 
     ApiOperations(Vertx vertx, ApiPorts ports, Access access, EnrolRoutes enrolments, ApiContract contract) {
@@ -98,17 +98,18 @@ final class ApiOperations {
         open("publicStatus", status::json);
         open("statusPage", status::page);
         open("signInWays", request -> {
+            // Refuses unknown parameters, like the other operations of signing in.
             ApiExchange.begin(request, contract.operation("signInWays"));
             signIn.ways(request);
         });
-        open("beginSignIn", apart(signIn::redirect));
-        open("signIn", apart(signIn::create));
+        open("beginSignIn", onOwnThread(signIn::redirect));
+        open("signIn", onOwnThread(signIn::create));
         withoutToken.put("runbook", route -> ApiExchange.blocking(route, Runbooks::answer));
         withoutToken.put("enrol", route -> ApiExchange.blocking(route, this::enrol));
     }
 
     /** Callers without a token must not occupy the worker threads that drains need. */
-    private static Handler<RoutingContext> apart(Handler<RoutingContext> function) {
+    private static Handler<RoutingContext> onOwnThread(Handler<RoutingContext> function) {
         return request ->
                 Thread.startVirtualThread(() -> ApiExchange.guarded(function).handle(request));
     }

@@ -37,7 +37,6 @@ public final class ApiServer implements AutoCloseable {
     private final Access access;
     private final ApiPorts ports;
     private final EnrolRoutes enrolments;
-
     private final ApiOperations operations;
     private final ConsoleConnection console;
     private final LeaderProxy leader;
@@ -53,7 +52,6 @@ public final class ApiServer implements AutoCloseable {
         this.ports = ports;
         this.access = new Access(settings, ports, contract);
         this.enrolments = new EnrolRoutes(ports);
-
         this.operations = new ApiOperations(vertx, ports, access, enrolments, contract);
         this.leader = new LeaderProxy(vertx, ports, access);
     }
@@ -116,6 +114,7 @@ public final class ApiServer implements AutoCloseable {
         return router;
     }
 
+    /** A request passes these handlers in order, and ends at the first that answers. So each check guards what follows it. */
     private Router router() {
         Router router = routerWithProblems();
         console.console(ports.clock()).into(router);
@@ -128,7 +127,6 @@ public final class ApiServer implements AutoCloseable {
         router.route("/v1/*").handler(ApiServer::limitTime);
         leader.serve(router, contract(operation -> operation.reads() && !operation.streams()));
         operations.serve(router, contract(operation -> operation.reads() && !operation.streams()));
-
         // Registered for all methods: otherwise Vert.x would answer unknown paths with 405 instead of 404.
         router.route("/v1/*").handler(ApiExchange::requireJson);
         router.route("/v1/*").handler(ApiServer::readBody);
@@ -149,7 +147,10 @@ public final class ApiServer implements AutoCloseable {
                 .filter(which);
     }
 
-    /** Must come before the check of tokens. Those without a body take any query, because monitors and caches add their own. */
+    /**
+     * Must come before the check of tokens. The query of an operation without a body is not checked here, because monitors
+     * and caches add their own parameters.
+     */
     private void serveWithoutToken(Router router, ApiContract.Operation operation) {
         if (operation.body().isPresent()) {
             router.route(operation.method(), operation.route())

@@ -21,7 +21,6 @@ import java.util.Optional;
  * recorded in the audit. If it is in a file, the API can only read it. Methods block.
  */
 final class ConfigRoutes {
-
     private static final int LISTED_MAX = 100;
 
     private final ApiPorts ports;

@@ -29,7 +29,6 @@ import org.slf4j.LoggerFactory;
  * block.
  */
 final class EnrolRoutes {
-
     /** For documentation (RFC 5398). */
     private static final Network EXAMPLE_NETWORK = new Network(64500);
 

@@ -15,7 +15,6 @@ import java.util.Set;
 
 /** The operations with which people sign in and out. */
 final class SignInRoutes {
-
     private final SignIn signIn;
     private final Access access;
 
