@@ -1,21 +1,15 @@
 package dev.trimtab.operations.whatif;
 
-import dev.trimtab.core.control.NameState;
 import dev.trimtab.core.control.RecentMoves;
-import dev.trimtab.core.control.Reconciler;
-import dev.trimtab.core.control.StepInput;
-import dev.trimtab.core.health.NameHealth;
 import dev.trimtab.core.intervention.Intervention;
 import dev.trimtab.core.intervention.Interventions;
 import dev.trimtab.core.name.SteeredName;
 import dev.trimtab.core.port.Leadership;
-import dev.trimtab.core.port.PlanStore;
 import dev.trimtab.core.safety.Decision;
 import dev.trimtab.core.safety.RecentFailovers;
 import dev.trimtab.core.spec.NameSpec;
 import dev.trimtab.core.status.NameView;
 import dev.trimtab.core.status.RoundView;
-import dev.trimtab.core.sync.ProviderRecords;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -56,21 +50,18 @@ public final class DryRun {
                 round.names().size(),
                 RecentFailovers.ALONE.left(),
                 () -> RecentMoves.spread(round.spec(), round.names()));
-        StepInput input = new StepInput(
-                round.spec(),
-                spec,
-                List.copyOf(name.verdicts().keySet()),
-                name.division(),
-                NameHealth.of(name.verdicts()),
-                interventions,
-                new TreeMap<>(),
-                name.context().withFailovers(recentFailovers),
-                ProviderRecords.NONE,
-                Optional.empty(),
-                round.lease().map(Leadership.Lease::fence),
-                now);
-        PlanStore.Memory memory = new PlanStore.Memory(name.publication(), name.targetStates(), name.changes());
-        return Reconciler.step(NameState.of(memory).satisfied(name.context().satisfiedSince()), input)
+        return new NameCopy(
+                        round.spec(),
+                        spec,
+                        List.copyOf(name.verdicts().keySet()),
+                        name.division(),
+                        round.lease().map(Leadership.Lease::fence))
+                .step(
+                        NameCopy.state(name).satisfied(name.context().satisfiedSince()),
+                        name.verdicts(),
+                        interventions,
+                        name.context().withFailovers(recentFailovers),
+                        now)
                 .decision();
     }
 }

@@ -1,14 +1,9 @@
 package dev.trimtab.operations.whatif;
 
-import dev.trimtab.core.control.NameState;
 import dev.trimtab.core.control.RecentMoves;
 import dev.trimtab.core.control.Reconciler;
 import dev.trimtab.core.control.StepInput;
 import dev.trimtab.core.gate.OriginGate;
-import dev.trimtab.core.health.Attribution;
-import dev.trimtab.core.health.Evidence;
-import dev.trimtab.core.health.NameHealth;
-import dev.trimtab.core.health.ProbeCounts;
 import dev.trimtab.core.health.RecoveryProof;
 import dev.trimtab.core.health.Verdict;
 import dev.trimtab.core.intervention.Interventions;
@@ -29,7 +24,6 @@ import dev.trimtab.core.spec.NameSpec;
 import dev.trimtab.core.spec.TargetSpec;
 import dev.trimtab.core.status.NameView;
 import dev.trimtab.core.status.RoundView;
-import dev.trimtab.core.sync.ProviderRecords;
 import dev.trimtab.core.verify.Convergence;
 import dev.trimtab.operations.drill.Drill;
 import dev.trimtab.operations.drill.DrillRun;
@@ -83,9 +77,6 @@ public record FailureForecast(
 
     /** A drill has reached its users when this percentage of the resolvers follows. */
     private static final int FOLLOWED_PERCENT = 95;
-
-    /** All of them fail. This is as many as three vantages send within five minutes. */
-    private static final int PROBES = 90;
 
     public FailureForecast {
         destinations = ImmutableMaps.sorted(destinations);
@@ -193,39 +184,17 @@ public record FailureForecast(
 
         /** The name once the quorum has seen the failure. */
         private NameView failed(NameView name) {
-            return with(name, verdicts(name, verdict -> {
+            CdnKind fault = round.spec().cdn(cdn).kind();
+            return with(name, verdict -> {
                 CdnId other = verdict.target().cdn();
-                if (verdict.state() == Verdict.State.UNKNOWN) {
-                    return verdict;
+                boolean behind =
+                        fault == CdnKind.ORIGIN && round.spec().cdn(other).kind() == CdnKind.EDGE;
+                if (other.equals(cdn) || behind) {
+                    return NameCopy.failing(
+                            round.spec(), verdict, fault, Optional.of(FailureClass.STATUS), "assumed", now);
                 }
-                if (other.equals(cdn)) {
-                    return failing(verdict, Verdict.State.UNHEALTHY, isOrigin() ? Attribution.NONE : Attribution.EDGE);
-                }
-                return isOrigin() && round.spec().cdn(other).kind() == CdnKind.EDGE
-                        ? failing(verdict, Verdict.State.ORIGIN_FAULT, Attribution.ORIGIN)
-                        : proven(verdict, name);
-            }));
-        }
-
-        private boolean isOrigin() {
-            return round.spec().cdn(cdn).kind() == CdnKind.ORIGIN;
-        }
-
-        private Verdict failing(Verdict was, Verdict.State state, Attribution attribution) {
-            ProbeCounts all = new ProbeCounts(PROBES, PROBES);
-            return new Verdict(
-                    was.target(),
-                    was.region(),
-                    state,
-                    was.state().fails() ? was.since() : now,
-                    Optional.of(FailureClass.STATUS),
-                    was.reporting(),
-                    was.reporting(),
-                    List.of(),
-                    "assumed",
-                    attribution,
-                    new Evidence(all, all, all, all, all, all, Evidence.BASELINE_START, 0, 0),
-                    was.proof());
+                return verdict.state() == Verdict.State.UNKNOWN ? verdict : proven(verdict, name);
+            });
         }
 
         /** A target that works now also passes the probes that follow the failure. */
@@ -261,9 +230,8 @@ public record FailureForecast(
                                     .noneMatch(region -> shares(failed, region).containsKey(origin)))
                     .forEach(origin -> gates.put(origin, OriginGate.Closed.NEVER_ASKED));
             for (int i = 0; i < ROUNDS_MAX; i++) {
-                PlanStore.Memory memory = new PlanStore.Memory(name.publication(), name.targetStates(), name.changes());
                 Reconciler.Candidate candidate = Reconciler.propose(
-                        NameState.of(memory).satisfied(name.context().satisfiedSince()),
+                        NameCopy.state(name).satisfied(name.context().satisfiedSince()),
                         input(name, gates, others, now.plus(ROUND.multipliedBy(i))));
                 Reconciler.Result result = Reconciler.admit(candidate);
                 recentMoves.note(name.spec().name(), result.decision());
@@ -272,9 +240,7 @@ public record FailureForecast(
                 opened.retainAll(gates.keySet());
                 if (!opened.isEmpty()) {
                     gates.keySet().removeAll(opened);
-                    name = with(
-                            name,
-                            verdicts(name, one -> opened.contains(one.target().cdn()) ? one.assumedHealthy() : one));
+                    name = with(name, one -> opened.contains(one.target().cdn()) ? one.assumedHealthy() : one);
                     opened.forEach(origin -> note(
                             failed,
                             "gate " + origin,
@@ -297,23 +263,13 @@ public record FailureForecast(
                             .leader()
                             .flatMap(any -> name.publication())
                             .map(published -> published.generation().fence()));
-            return new StepInput(
-                    round.spec(),
-                    name.spec(),
-                    name.regions(),
-                    name.division(),
-                    NameHealth.of(name.verdicts()),
-                    Interventions.at(at, name.interventions()),
-                    gates,
-                    SafetyContext.of(
-                            round.signals(),
-                            others,
-                            name.context().unwritableProviders(),
-                            heard.stream().skip(Math.max(0, reporting - 1)).findFirst()),
-                    ProviderRecords.NONE,
-                    Optional.empty(),
-                    fence,
-                    at);
+            SafetyContext context = SafetyContext.of(
+                    round.signals(),
+                    others,
+                    name.context().unwritableProviders(),
+                    heard.stream().skip(Math.max(0, reporting - 1)).findFirst());
+            return new NameCopy(round.spec(), name.spec(), name.regions(), name.division(), fence)
+                    .input(name.verdicts(), Interventions.at(at, name.interventions()), gates, context, at);
         }
 
         /** Adds the users of one region to their destinations, and notes what keeps the others. */
@@ -415,21 +371,16 @@ public record FailureForecast(
                             + ")";
         }
 
-        private static SortedMap<RegionId, SortedMap<CdnId, Verdict>> verdicts(
-                NameView name, UnaryOperator<Verdict> change) {
+        private static NameView with(NameView name, UnaryOperator<Verdict> change) {
             TreeMap<RegionId, SortedMap<CdnId, Verdict>> all = new TreeMap<>(name.verdicts());
             all.replaceAll((region, verdicts) -> {
                 TreeMap<CdnId, Verdict> changed = new TreeMap<>(verdicts);
                 changed.replaceAll((target, verdict) -> change.apply(verdict));
                 return changed;
             });
-            return all;
-        }
-
-        private static NameView with(NameView name, SortedMap<RegionId, SortedMap<CdnId, Verdict>> verdicts) {
             return new NameView(
                     name.spec(),
-                    verdicts,
+                    all,
                     name.interventions(),
                     name.targetStates(),
                     name.decision(),

@@ -2,18 +2,14 @@ package dev.trimtab.operations.whatif;
 
 import dev.trimtab.core.control.NameState;
 import dev.trimtab.core.control.Reconciler;
-import dev.trimtab.core.control.StepInput;
 import dev.trimtab.core.event.Event;
-import dev.trimtab.core.health.NameHealth;
 import dev.trimtab.core.health.Verdict;
 import dev.trimtab.core.intervention.Intervention;
 import dev.trimtab.core.intervention.Interventions;
 import dev.trimtab.core.name.CdnId;
-import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.name.RegionSummary;
 import dev.trimtab.core.name.SteeredName;
 import dev.trimtab.core.plan.Plan;
-import dev.trimtab.core.port.PlanStore;
 import dev.trimtab.core.safety.Decision;
 import dev.trimtab.core.safety.RecentFailovers;
 import dev.trimtab.core.safety.SafetyContext;
@@ -24,7 +20,6 @@ import dev.trimtab.core.spec.Spec;
 import dev.trimtab.core.status.NameView;
 import dev.trimtab.core.status.ResolverAnswers;
 import dev.trimtab.core.status.RoundView;
-import dev.trimtab.core.sync.ProviderRecords;
 import dev.trimtab.operations.alert.AlertState;
 import dev.trimtab.operations.alert.Notification;
 import dev.trimtab.operations.status.ActiveAlerts;
@@ -33,16 +28,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /** The trial of one name. */
 final class TrialName {
-    /** Any fence is good enough, because nothing is written. */
-    private static final long FENCE = 1;
-
     private final SteeredName name;
     private NameState state = NameState.NONE;
     private AlertState alerts = AlertState.EMPTY;
@@ -64,8 +56,9 @@ final class TrialName {
             RecentFailovers recent,
             List<Event> events) {
         Instant now = round.at();
+        NameCopy copy = NameCopy.automatic(round.spec(), real.spec(), real.regions(), real.division());
         if (state.current().isEmpty()) {
-            state = begin(real, round);
+            state = begin(copy, real, round);
             if (state.current().isEmpty()) {
                 return Optional.empty();
             }
@@ -75,8 +68,7 @@ final class TrialName {
         Interventions interventions = Interventions.at(now, real.interventions());
         SafetyContext context = SafetyContext.of(
                 round.signals(), recent, new TreeSet<>(), real.context().evidenceAt());
-        Reconciler.Result result =
-                Reconciler.step(state, input(real, round, real.verdicts(), interventions, context, now));
+        Reconciler.Result result = copy.step(state, real.verdicts(), interventions, context, now);
         Decision decision = result.decision();
         state = result.state();
         if (decision.writes()) {
@@ -89,7 +81,7 @@ final class TrialName {
         }
         tally = Optional.of(sums);
         NameView view = new NameView(
-                real.spec().asAutomatic(),
+                copy.name(),
                 real.verdicts(),
                 real.interventions(),
                 state.memory().targetStates(),
@@ -113,62 +105,20 @@ final class TrialName {
      * The state at the start: the published plan of a name that was steered before. For another one, the plan that
      * would have been published an hour ago if everything worked then.
      */
-    private static NameState begin(NameView real, RoundView round) {
+    private static NameState begin(NameCopy copy, NameView real, RoundView round) {
         if (real.publication().isPresent()) {
-            return NameState.of(new PlanStore.Memory(real.publication(), real.targetStates(), real.changes()));
+            return NameCopy.state(real);
         }
         Instant before = round.at().minus(SafetyReview.HOUR);
         SafetyContext context =
                 SafetyContext.of(round.signals(), RecentFailovers.ALONE, new TreeSet<>(), Optional.of(before));
-        return Reconciler.step(
+        return copy.step(
                         NameState.NONE,
-                        input(real, round, healthy(round.spec(), real), Interventions.NONE, context, before))
+                        copy.assumed(UnaryOperator.identity(), before),
+                        Interventions.NONE,
+                        context,
+                        before)
                 .state();
-    }
-
-    private static StepInput input(
-            NameView real,
-            RoundView round,
-            SortedMap<RegionId, SortedMap<CdnId, Verdict>> verdicts,
-            Interventions interventions,
-            SafetyContext context,
-            Instant now) {
-        return new StepInput(
-                round.spec(),
-                real.spec().asAutomatic(),
-                real.regions(),
-                real.division(),
-                NameHealth.of(verdicts),
-                interventions,
-                new TreeMap<>(),
-                context,
-                ProviderRecords.NONE,
-                Optional.empty(),
-                Optional.of(FENCE),
-                now);
-    }
-
-    /** The verdicts as they would be if all probed targets were healthy. */
-    private static SortedMap<RegionId, SortedMap<CdnId, Verdict>> healthy(Spec spec, NameView real) {
-        int networks = real.spec().quorum().reporting();
-        TreeMap<RegionId, SortedMap<CdnId, Verdict>> assumed = new TreeMap<>();
-        real.verdicts().forEach((region, byCdn) -> {
-            TreeMap<CdnId, Verdict> all = new TreeMap<>(byCdn);
-            all.replaceAll((cdn, verdict) -> spec.cdn(cdn).kind() == CdnKind.STATIC
-                    ? verdict
-                    : new Verdict(
-                            verdict.target(),
-                            region,
-                            Verdict.State.HEALTHY,
-                            verdict.since(),
-                            Optional.empty(),
-                            networks,
-                            networks,
-                            List.of(),
-                            "assumed for the time before the trial"));
-            assumed.put(region, all);
-        });
-        return assumed;
     }
 
     private Event moved(NameView real, Decision decision, List<ResolverAnswers.Seen> answers) {

@@ -1,13 +1,24 @@
-package dev.trimtab.sim.whatif;
+package dev.trimtab.operations.whatif;
 
+import dev.trimtab.core.control.NameState;
+import dev.trimtab.core.control.Reconciler;
+import dev.trimtab.core.health.Verdict;
+import dev.trimtab.core.intervention.Interventions;
 import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.ProviderId;
 import dev.trimtab.core.name.RegionId;
+import dev.trimtab.core.name.Shares;
 import dev.trimtab.core.name.SteeredName;
 import dev.trimtab.core.observe.LoadSignals;
+import dev.trimtab.core.plan.Plan;
 import dev.trimtab.core.plan.ShareDivision;
 import dev.trimtab.core.records.Capabilities;
+import dev.trimtab.core.records.Publication;
+import dev.trimtab.core.safety.Decision;
+import dev.trimtab.core.safety.RecentFailovers;
 import dev.trimtab.core.safety.RuleResult;
+import dev.trimtab.core.safety.SafetyContext;
+import dev.trimtab.core.safety.SafetyReview;
 import dev.trimtab.core.spec.CdnKind;
 import dev.trimtab.core.spec.CdnSpec;
 import dev.trimtab.core.spec.NameSpec;
@@ -21,7 +32,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -29,6 +44,23 @@ import java.util.stream.Stream;
  * first everything is healthy, then one component fails. It has no measurements, no load signals and no interventions.
  */
 public final class WhatIf {
+    private static final Duration STEP = Duration.ofMinutes(1);
+
+    /**
+     * Shares count as settled after this time without a change. Caches count as warm after half an hour, and a limit
+     * may then allow more.
+     */
+    private static final Duration QUIET = Duration.ofMinutes(35);
+
+    private static final Duration FAILING_MAX = Duration.ofHours(6);
+    private static final Duration RETURNING_MAX = Duration.ofHours(24);
+
+    /** Shares by region: before the failure, after the first decision, and after the last change. */
+    public record Course(
+            SortedMap<RegionId, Shares> before,
+            SortedMap<RegionId, Shares> atOnce,
+            SortedMap<RegionId, Shares> settled) {}
+
     /** A failure of one component. */
     public sealed interface Failure {
         /** A CDN fails, everywhere or for the users of one region. */
@@ -69,7 +101,7 @@ public final class WhatIf {
     public record Row(
             SteeredName name,
             Failure failure,
-            WhatIfSimulation.Course course,
+            Course course,
             Optional<RuleResult> heldBy,
             Optional<Duration> settledAfter,
             Optional<Duration> restoredAfter,
@@ -99,13 +131,12 @@ public final class WhatIf {
             List<CdnId> fallbackOrder,
             List<RegionId> regions,
             ShareDivision division,
-            List<Object> policies,
-            Failure failure) {}
+            List<Object> policies) {}
 
     private final Spec spec;
     private final Function<ProviderId, Optional<Capabilities>> capabilities;
     private final Instant start;
-    private final Map<Key, Row> known = new HashMap<>();
+    private final Map<Key, List<Row>> known = new HashMap<>();
 
     /**
      * @param capabilities of each provider; empty for a provider that this build does not know, which is assumed to
@@ -126,45 +157,118 @@ public final class WhatIf {
             List<RegionId> regions =
                     can.isEmpty() ? withDefault(name.regions()) : Capabilities.commonRegions(name, can);
             ShareDivision division = Capabilities.commonDivision(can);
-            for (Failure failure : failures(name, regions)) {
-                rows.add(row(name, regions, division, failure));
+            Key key = new Key(
+                    name.targets(),
+                    name.fallbackOrder(),
+                    regions,
+                    division,
+                    List.of(name.failback(), name.limits(), name.providers(), name.steered(), name.regions()));
+            for (Row same : known.computeIfAbsent(key, first -> calculated(name, regions, division))) {
+                rows.add(new Row(
+                        name.name(),
+                        same.failure,
+                        same.course,
+                        same.heldBy,
+                        same.settledAfter,
+                        same.restoredAfter,
+                        same.notes));
             }
         }
         return rows;
     }
 
-    private Row row(NameSpec name, List<RegionId> regions, ShareDivision division, Failure failure) {
-        Key key = new Key(
-                name.targets(),
-                name.fallbackOrder(),
-                regions,
-                division,
-                List.of(name.failback(), name.limits(), name.providers(), name.steered(), name.regions()),
-                failure);
-        Row same = known.computeIfAbsent(key, it -> calculated(name, regions, division, failure));
-        return new Row(
-                name.name(),
-                failure,
-                same.course(),
-                same.heldBy(),
-                same.settledAfter(),
-                same.restoredAfter(),
-                same.notes());
+    private List<Row> calculated(NameSpec name, List<RegionId> regions, ShareDivision division) {
+        NameCopy copy = NameCopy.automatic(spec, name, regions, division);
+        Run healthy = new Run(copy, NameState.NONE, start);
+        healthy.settle(UnaryOperator.identity());
+        return failures(name, regions).stream()
+                .map(failure -> new Run(copy, healthy.state, healthy.now.plus(SafetyReview.HOUR)).row(name, failure))
+                .toList();
     }
 
-    private Row calculated(NameSpec name, List<RegionId> regions, ShareDivision division, Failure failure) {
-        WhatIfSimulation course = new WhatIfSimulation(spec, name, regions, division, failure, start);
-        WhatIfSimulation.Course calculated = course.run();
-        List<String> notes = new ArrayList<>(notes(name, regions, failure, calculated));
-        course.stays().ifPresent(notes::add);
-        return new Row(
-                name.name(),
-                failure,
-                calculated,
-                course.heldBy(),
-                course.settledAfter(),
-                course.restoredAfter(),
-                notes);
+    /** One name before, or during and after one failure, in steps of one minute. */
+    private final class Run {
+        private final NameCopy copy;
+        private Instant now;
+        private NameState state;
+
+        Run(NameCopy copy, NameState state, Instant now) {
+            this.copy = copy;
+            this.state = state;
+            this.now = now;
+        }
+
+        Row row(NameSpec name, Failure failure) {
+            UnaryOperator<Verdict> failing = verdict -> during(failure, verdict);
+            SortedMap<RegionId, Shares> before = shares();
+            Instant failedAt = now;
+            Decision first = decide(failing);
+            SortedMap<RegionId, Shares> atOnce = shares();
+            settle(failing);
+            Optional<Duration> settledAfter = state.memory()
+                    .publication()
+                    .map(Publication::at)
+                    .filter(at -> !at.isBefore(failedAt))
+                    .map(at -> Duration.between(failedAt, at));
+            Course course = new Course(before, atOnce, shares());
+            List<String> notes = notes(name, copy.regions(), failure, course);
+            if (first.keeps() && !first.failingWithUsers().isEmpty()) {
+                notes.add(first.because());
+            }
+            return new Row(name.name(), failure, course, first.heldBy(), settledAfter, restore(before), notes);
+        }
+
+        private Verdict during(Failure failure, Verdict healthy) {
+            return switch (failure) {
+                case Failure.OfCdn(CdnId cdn, Optional<RegionId> region) ->
+                    cdn.equals(healthy.target().cdn())
+                                    && region.map(healthy.region()::equals).orElse(true)
+                            ? failing(healthy, spec.cdn(cdn).kind())
+                            : healthy;
+                case Failure.OfOrigin origin -> failing(healthy, CdnKind.ORIGIN);
+                case Failure.OfProvider provider -> healthy;
+            };
+        }
+
+        private Verdict failing(Verdict healthy, CdnKind fault) {
+            return NameCopy.failing(spec, healthy, fault, Optional.empty(), healthy.reason(), now);
+        }
+
+        private void settle(UnaryOperator<Verdict> health) {
+            Instant end = now.plus(FAILING_MAX);
+            Instant quietSince = now;
+            while (now.isBefore(end) && now.isBefore(quietSince.plus(QUIET))) {
+                if (decide(health).writes()) {
+                    quietSince = now;
+                }
+                now = now.plus(STEP);
+            }
+        }
+
+        private Optional<Duration> restore(SortedMap<RegionId, Shares> before) {
+            Instant mended = now;
+            while (!shares().equals(before)) {
+                if (now.isAfter(mended.plus(RETURNING_MAX))) {
+                    return Optional.empty();
+                }
+                decide(UnaryOperator.identity());
+                now = now.plus(STEP);
+            }
+            return Optional.of(Duration.between(mended, now));
+        }
+
+        private SortedMap<RegionId, Shares> shares() {
+            return state.current().map(Plan::shares).orElseGet(TreeMap::new);
+        }
+
+        /** @param health what becomes of the verdict on a healthy target */
+        private Decision decide(UnaryOperator<Verdict> health) {
+            SafetyContext context =
+                    SafetyContext.of(LoadSignals.NONE, RecentFailovers.ALONE, new TreeSet<>(), Optional.of(now));
+            Reconciler.Result result = copy.step(state, copy.assumed(health, now), Interventions.NONE, context, now);
+            state = result.state();
+            return result.decision();
+        }
     }
 
     /** Sorry pages are not probed, so their failure changes nothing. */
@@ -184,7 +288,7 @@ public final class WhatIf {
         return failures;
     }
 
-    private List<String> notes(NameSpec name, List<RegionId> regions, Failure failure, WhatIfSimulation.Course course) {
+    private List<String> notes(NameSpec name, List<RegionId> regions, Failure failure, Course course) {
         List<String> notes = new ArrayList<>();
         if (!name.steered()) {
             notes.add("not steered: " + name.notSteeredBecause());

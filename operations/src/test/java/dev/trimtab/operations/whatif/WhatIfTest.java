@@ -1,4 +1,4 @@
-package dev.trimtab.sim.whatif;
+package dev.trimtab.operations.whatif;
 
 import static dev.trimtab.core.control.World.A;
 import static dev.trimtab.core.control.World.B;

@@ -1,4 +1,0 @@
-@NullMarked
-package dev.trimtab.sim.whatif;
-
-import org.jspecify.annotations.NullMarked;
