@@ -7,6 +7,7 @@ import dev.trimtab.core.verify.Convergence;
 import dev.trimtab.operations.drill.Drill;
 import dev.trimtab.operations.drill.DrillResults;
 import dev.trimtab.sim.replay.Script;
+import dev.trimtab.sim.world.Curve;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -99,20 +100,20 @@ record MeasuredCurve(String run, Instant requestedAt, List<Convergence.Point> po
 
     /** The script with this curve in place of its own. A resolver counts from the time after which it kept following. */
     Script in(Script script) {
-        List<Script.Point> follow = new ArrayList<>();
+        List<Curve.Point> follow = new ArrayList<>();
         double least = 1;
         for (Convergence.Point point : points.reversed()) {
             least = Math.min(least, (double) point.following() / point.asked());
             if (!follow.isEmpty()) {
                 // The numbers stay as they are until the next point.
-                follow.addFirst(new Script.Point(follow.getFirst().at(), least));
+                follow.addFirst(new Curve.Point(follow.getFirst().at(), least));
             }
-            follow.addFirst(new Script.Point(point.after(), least));
+            follow.addFirst(new Curve.Point(point.after(), least));
         }
         if (follow.getFirst().at().isPositive()) {
-            follow.addFirst(new Script.Point(Duration.ZERO, 0));
+            follow.addFirst(new Curve.Point(Duration.ZERO, 0));
         }
-        return script.followedAs(follow, sentence());
+        return script.followedAs(new Curve(follow), sentence());
     }
 
     /** The time until 95 % of the resolvers followed. */

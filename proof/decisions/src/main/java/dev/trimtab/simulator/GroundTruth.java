@@ -2,18 +2,21 @@ package dev.trimtab.simulator;
 
 import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.RegionId;
+import dev.trimtab.core.name.Shares;
 import dev.trimtab.core.name.SteeredName;
 import dev.trimtab.core.observe.LoadSignals;
 import dev.trimtab.core.observe.Outcome;
+import dev.trimtab.core.records.RecordSet;
 import dev.trimtab.core.spec.CdnKind;
 import dev.trimtab.core.spec.CdnSpec;
 import dev.trimtab.core.spec.FailureClass;
-import dev.trimtab.core.spec.NameSpec;
 import dev.trimtab.core.spec.Spec;
+import dev.trimtab.sim.world.DnsFollowers;
 import dev.trimtab.sim.world.SimZone;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -41,7 +44,8 @@ final class GroundTruth {
     private final Spec spec;
     private final double day;
     private final SortedMap<RegionId, Double> users;
-    private final List<Resolvers> resolvers = new ArrayList<>();
+    private final List<SimZone> zones;
+    private final Map<Served, DnsFollowers> followers = new HashMap<>();
     private final List<Failure> failures = new ArrayList<>();
     private final Map<CdnId, Double> overload = new TreeMap<>();
     private final Map<CdnId, Instant> lastBad = new TreeMap<>();
@@ -49,6 +53,9 @@ final class GroundTruth {
     private final Map<CdnId, Instant> lastUsed = new TreeMap<>();
     private double demand = 1;
     private double badUserMinutes;
+
+    /** A name at one provider. Each has the same number of users. */
+    private record Served(SteeredName name, SimZone zone) {}
 
     /**
      * A fault of a CDN.
@@ -77,22 +84,13 @@ final class GroundTruth {
         }
     }
 
-    GroundTruth(SimulatedInstallation setting, List<SimZone> zones, long seed) {
+    GroundTruth(SimulatedInstallation setting, List<SimZone> zones) {
+        this.zones = zones;
         this.spec = setting.spec();
         this.day = setting.day();
         TreeMap<RegionId, Double> parts = new TreeMap<>();
         spec.regions().forEach((id, region) -> parts.put(id, region.usersBp() / 10_000.0));
-        this.users = parts.isEmpty() ? Resolvers.wholeDefaultRegion() : parts;
-        for (NameSpec name : spec.names().values()) {
-            if (!name.name().equals(SimulatedInstallation.FOREIGN)) {
-                resolvers.add(new Resolvers(
-                        name.name(),
-                        name.ttl(),
-                        zones,
-                        SeededRandom.of(seed, "resolvers " + name.name()),
-                        SimClock.START));
-            }
-        }
+        this.users = parts.isEmpty() ? new TreeMap<>(Map.of(RegionId.DEFAULT, 1.0)) : parts;
         for (CdnSpec cdn : spec.cdns().values()) {
             cdn.cache().ifPresent(cache -> hit.put(cdn.id(), cache.warm()));
             lastUsed.put(cdn.id(), SimClock.START);
@@ -169,18 +167,10 @@ final class GroundTruth {
         double hours = Duration.between(SimClock.START, now).toSeconds() / 3_600.0;
         demand = 1 + day * Math.sin(hours * Math.PI / 2);
         TreeMap<CdnId, Double> load = new TreeMap<>();
-        double[] bad = {0};
-        for (Resolvers each : resolvers) {
-            each.tick(now);
-            each.split(
-                    users,
-                    (region, part) -> part.shares().bp().forEach((cdn, bp) -> {
-                        double share = part.users() * bp / 10_000 / resolvers.size();
-                        load.merge(cdn, share * demand, Double::sum);
-                        bad[0] += share * demand * fail(cdn, region, now);
-                    }));
+        for (SteeredName name : names()) {
+            // A name has users from its first answer on.
+            zones.forEach(zone -> zone.served(name).ifPresent(set -> serve(new Served(name, zone), set, load, now)));
         }
-        badUserMinutes += bad[0] * TICK.toSeconds() / 60;
         caches(load, now);
         overload(load);
         for (CdnId cdn : spec.cdns().keySet()) {
@@ -188,6 +178,29 @@ final class GroundTruth {
                 if (fail(cdn, region, now) > BAD || latency(cdn, region, now) > SLOW) {
                     lastBad.put(cdn, now);
                 }
+            }
+        }
+    }
+
+    /** Adds the requests of the users of one name at one provider to the load. */
+    private void serve(Served served, RecordSet set, SortedMap<CdnId, Double> load, Instant now) {
+        List<RegionId> regions = List.copyOf(users.keySet());
+        List<CdnId> cdns = List.copyOf(spec.cdns().keySet());
+        double[][] shares = regions.stream()
+                .map(set::shares)
+                .map(split -> cdns.stream()
+                        .mapToDouble(cdn -> (double) split.of(cdn) / Shares.WHOLE)
+                        .toArray())
+                .toArray(double[][]::new);
+        double[][] exposure = followers
+                .computeIfAbsent(served, first -> new DnsFollowers(DnsFollowers.usual(set.ttl()), TICK, shares))
+                .publish(shares);
+        for (int row = 0; row < regions.size(); row++) {
+            double ofRegion = demand * users.getOrDefault(regions.get(row), 0.0) / names().size() / zones.size();
+            for (int place = 0; place < cdns.size(); place++) {
+                double requests = ofRegion * exposure[row][place];
+                load.merge(cdns.get(place), requests, Double::sum);
+                badUserMinutes += requests * fail(cdns.get(place), regions.get(row), now) * TICK.toSeconds() / 60;
             }
         }
     }

@@ -41,7 +41,7 @@ final class SimulatedWorld extends SimWorld {
         this.setting = setting;
         this.configured = setting.spec();
         zones().forEach(zone -> providerConditions.add(new ProviderConditions()));
-        this.groundTruth = new GroundTruth(setting, zones(), seed);
+        this.groundTruth = new GroundTruth(setting, zones());
         if (setting.signals()) {
             signals(groundTruth::signals);
         }

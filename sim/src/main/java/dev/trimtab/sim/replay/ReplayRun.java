@@ -1,8 +1,10 @@
 package dev.trimtab.sim.replay;
 
+import dev.trimtab.sim.world.DnsFollowers;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -47,7 +49,7 @@ public final class ReplayRun {
         this.script = script;
         this.world = world;
         this.policy = policy;
-        this.following = new DnsFollowers(script);
+        this.following = Users.following(script);
     }
 
     /** @param blindTo kinds of probes that return nothing */
@@ -95,7 +97,6 @@ public final class ReplayRun {
         SortedMap<String, SortedMap<String, Double>> shares = decided.scopes()
                 .getOrDefault("", new PublishedDecision.OfScope(new TreeMap<>(), new TreeMap<>()))
                 .shares();
-        following.publish(shares);
         TreeSet<String> changed = new TreeSet<>();
         boolean first = steps.isEmpty();
         decided.scopes().forEach((scope, now) -> {
@@ -111,7 +112,7 @@ public final class ReplayRun {
             }
         });
         world.live(Users.mean(script, shares), tick.at());
-        Users users = new Users(script, world, following.exposure(), tick.at());
+        Users users = new Users(script, world, following.publish(Users.ratios(script, shares)), tick.at());
         boolean wrong = !first && Users.falseMove(script, world, published, shares, tick.at());
         published = shares;
         TreeMap<String, Double> rtt = new TreeMap<>();
@@ -198,5 +199,10 @@ public final class ReplayRun {
             int dnsWrites,
             int falseMoves,
             double peakOriginLoadRatio,
-            double invariantBrokenMinutes) {}
+            double invariantBrokenMinutes) {
+        /** The minutes until relief; empty for never. */
+        public Optional<Double> relief() {
+            return relief90Minutes < 0 ? Optional.empty() : Optional.of(relief90Minutes);
+        }
+    }
 }

@@ -247,7 +247,7 @@ public final class ReplayWorld {
     }
 
     double demand(Duration at) {
-        return Script.at(script.demand(), at);
+        return script.demand().at(at);
     }
 
     /** The highest latency factor of a target over all regions. */

@@ -1,6 +1,7 @@
 package dev.trimtab.sim.replay;
 
 import dev.trimtab.config.Cursor;
+import dev.trimtab.sim.world.Curve;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalTime;
@@ -22,7 +23,7 @@ import java.util.TreeMap;
  * @param seed seed of the random sampling
  * @param regions share of the users by region, with a sum of 1
  * @param agents share of the agents by group, in the order of the file
- * @param demand points of a piecewise linear curve, like {@code follow}
+ * @param follow the ratio of users who have followed a DNS change after a time
  * @param events later events override earlier ones in the same cell
  * @param variants additional events by name, with their own expectations
  */
@@ -37,8 +38,8 @@ public record Script(
         SortedMap<String, Double> regions,
         List<Target> targets,
         List<Group> agents,
-        List<Point> demand,
-        List<Point> follow,
+        Curve demand,
+        Curve follow,
         double baselineFail,
         double baselineRtt,
         List<Line> events,
@@ -77,9 +78,6 @@ public record Script(
 
     /** A group of agents in the same network. */
     public record Group(String id, double share) {}
-
-    /** A point of a curve. */
-    public record Point(Duration at, double value) {}
 
     /** Another customer of the same vendor. */
     public record Variant(List<Line> events, List<Expect> expect) {}
@@ -238,7 +236,7 @@ public record Script(
      *
      * @param source where the curve comes from, for the title
      */
-    public Script followedAs(List<Point> curve, String source) {
+    public Script followedAs(Curve curve, String source) {
         return new Script(
                 id,
                 title + "; " + source,
@@ -284,22 +282,5 @@ public record Script(
                 happening,
                 variants,
                 expected);
-    }
-
-    /** The value of a piecewise linear curve. */
-    static double at(List<Point> curve, Duration when) {
-        Point before = curve.get(0);
-        for (Point point : curve) {
-            if (point.at().compareTo(when) > 0) {
-                if (point.at().equals(before.at())) {
-                    return point.value();
-                }
-                double part = (double) when.minus(before.at()).toMillis()
-                        / point.at().minus(before.at()).toMillis();
-                return before.value() + (point.value() - before.value()) * Math.max(0, part);
-            }
-            before = point;
-        }
-        return before.value();
     }
 }

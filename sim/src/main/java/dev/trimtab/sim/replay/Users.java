@@ -1,8 +1,10 @@
 package dev.trimtab.sim.replay;
 
+import dev.trimtab.sim.world.DnsFollowers;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -27,6 +29,21 @@ final class Users {
         this.at = at;
         this.demand = world.demand(at);
         load();
+    }
+
+    /** The users of a script, who start with the configured shares. */
+    static DnsFollowers following(Script script) {
+        return new DnsFollowers(script.follow(), script.step(), ratios(script, new TreeMap<>()));
+    }
+
+    /** Percent by region and target, as ratios in the order of the script. A missing region has the configured shares. */
+    static double[][] ratios(Script script, SortedMap<String, SortedMap<String, Double>> shares) {
+        return script.regions().keySet().stream()
+                .map(region -> Objects.requireNonNullElseGet(shares.get(region), () -> References.configured(script)))
+                .map(percent -> script.targets().stream()
+                        .mapToDouble(target -> percent.getOrDefault(target.id(), 0.0) / 100)
+                        .toArray())
+                .toArray(double[][]::new);
     }
 
     private void load() {

@@ -2,6 +2,8 @@ package dev.trimtab.sim.replay;
 
 import dev.trimtab.config.Cursor;
 import dev.trimtab.config.ProblemText;
+import dev.trimtab.sim.world.Curve;
+import dev.trimtab.sim.world.DnsFollowers;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -20,15 +22,6 @@ final class WorldReader {
     private static final double SUM_ERROR = 0.001;
 
     private static final Pattern NAME = Pattern.compile("[a-zA-Z0-9](?:[a-zA-Z0-9._-]{0,50}[a-zA-Z0-9])?");
-
-    /** Default curve of DNS delays: an estimate for a TTL of one minute. */
-    private static final List<Script.Point> FOLLOW = List.of(
-            new Script.Point(Duration.ZERO, 0),
-            new Script.Point(Duration.ofSeconds(60), .55),
-            new Script.Point(Duration.ofMinutes(2), .80),
-            new Script.Point(Duration.ofMinutes(5), .90),
-            new Script.Point(Duration.ofMinutes(15), .96),
-            new Script.Point(Duration.ofMinutes(60), .99));
 
     private final Cursor root;
     private final ScriptReader.Reading reading;
@@ -173,13 +166,14 @@ final class WorldReader {
         return values;
     }
 
-    List<Script.Point> demand() {
-        return curve("demand", List.of(new Script.Point(Duration.ZERO, 1.0)), reading::amount);
+    Curve demand() {
+        return curve("demand", new Curve(List.of(new Curve.Point(Duration.ZERO, 1.0))), reading::amount);
     }
 
     /** The ratio of users who have followed a DNS change after a time. It must not decrease. */
-    List<Script.Point> follow() {
-        List<Script.Point> points = curve("follow", FOLLOW, reading::share);
+    Curve follow() {
+        Curve follow = curve("follow", DnsFollowers.usual(Duration.ofMinutes(1)), reading::share);
+        List<Curve.Point> points = follow.points();
         for (int i = 1; i < points.size(); i++) {
             if (points.get(i).value() < points.get(i - 1).value()) {
                 root.get("world")
@@ -189,13 +183,12 @@ final class WorldReader {
                 break;
             }
         }
-        return points;
+        return follow;
     }
 
     /** Reads a curve of {@code world}. */
-    private List<Script.Point> curve(
-            String key, List<Script.Point> otherwise, Function<Cursor, Optional<Double>> number) {
-        List<Script.Point> points = new ArrayList<>();
+    private Curve curve(String key, Curve otherwise, Function<Cursor, Optional<Double>> number) {
+        List<Curve.Point> points = new ArrayList<>();
         Optional<Cursor> curve = root.get("world").flatMap(world -> world.get(key));
         curve.filter(at -> at.items().isEmpty())
                 .ifPresent(at -> reading.error(at, key + " is not a list of pairs of a time and a number"));
@@ -211,9 +204,9 @@ final class WorldReader {
                 if (!points.isEmpty() && points.get(points.size() - 1).at().compareTo(when.get()) > 0) {
                     reading.error(point, "is earlier than the point before");
                 }
-                points.add(new Script.Point(when.get(), value.get()));
+                points.add(new Curve.Point(when.get(), value.get()));
             }
         }
-        return points.isEmpty() ? otherwise : points;
+        return points.isEmpty() ? otherwise : new Curve(points);
     }
 }

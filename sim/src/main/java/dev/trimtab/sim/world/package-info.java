@@ -1,6 +1,6 @@
 /**
  * The simulated world of replays, backtests, shadow drills and the simulator: the real control loop with agents, DNS
- * providers, a store and an election in memory. Start with {@link dev.trimtab.sim.world.SimWorld}.
+ * providers, users, a store and an election in memory. Start with {@link dev.trimtab.sim.world.SimWorld}.
  */
 @NullMarked
 package dev.trimtab.sim.world;

@@ -3,6 +3,7 @@ package dev.trimtab.sim.replay;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import dev.trimtab.sim.world.DnsFollowers;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.math.MathContext;
@@ -276,9 +277,11 @@ class ReplayWorldTest {
     }
 
     private static double[][] following(Script script, List<SortedMap<String, SortedMap<String, Double>>> published) {
-        DnsFollowers following = new DnsFollowers(script);
-        published.forEach(following::publish);
-        return following.exposure();
+        DnsFollowers following = Users.following(script);
+        return published.stream()
+                .map(shares -> following.publish(Users.ratios(script, shares)))
+                .toList()
+                .getLast();
     }
 
     private static SortedMap<String, SortedMap<String, Double>> split(double a, double b, double o) {
