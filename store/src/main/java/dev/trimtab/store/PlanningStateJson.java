@@ -1,9 +1,7 @@
 package dev.trimtab.store;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.ProviderId;
 import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.name.Shares;
@@ -11,6 +9,7 @@ import dev.trimtab.core.name.SteeredName;
 import dev.trimtab.core.plan.Move;
 import dev.trimtab.core.plan.Plan;
 import dev.trimtab.core.plan.StateWithRelapses;
+import dev.trimtab.core.plan.StateWithRelapses.Cache;
 import dev.trimtab.core.plan.TargetState;
 import dev.trimtab.core.plan.TargetStates;
 import dev.trimtab.core.port.PlanStore.Memory;
@@ -20,20 +19,112 @@ import dev.trimtab.core.records.Publication;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
 
-/**
- * The planning state of a name as JSON. Instants keep their nanoseconds. {@link RecordMapper} does not fit: the stored
- * form is nested differently from the records, and a number or list of another type must not make a plan unreadable.
- */
+/** The planning state of a name as JSON. A place is one CDN in one region; the fields of all its records stand side by side. */
 final class PlanningStateJson {
     /** The hold-down of a CDN in an unknown state. The planner replaces it with that of the configuration. */
     private static final Duration HOLD_DOWN = Duration.ofMinutes(20);
 
+    private static final RecordMapper RECORDS = new RecordMapper()
+            .strict()
+            .names(Stored.class, "publication places changes drift")
+            .names(Published.class, "generation move at regions")
+            .names(Region.class, "sharesBp reasons")
+            .names(DriftDecision.class, "course at")
+            .names(TargetStates.Key.class, "region cdn")
+            .names(TargetState.Relapses.class, "relapses relapsesAt backAt")
+            .names(Cache.class, "cacheFilled cacheAt")
+            .names(TargetState.Returning.class, "capBp steppedAt since")
+            .names(TargetState.Eased.class, "capBp steppedAt holdDown cleanSince")
+            .names(Failed.class, "since holdDown cleanSince fault")
+            .names(Fault.class, "outSince since")
+            .text(Generation.class, Generation::of)
+            // The least urgent reason: a write of this plan has no priority and overrides nobody.
+            .constant(Move.class, Move.REBALANCE)
+            // Another writer was there, so the records stay as they are.
+            .constant(DriftDecision.Course.class, DriftDecision.Course.LEAVE_REPEATED);
+
+    private record Stored(
+            Optional<Published> publication,
+            List<ObjectNode> places,
+            List<Instant> changes,
+            SortedMap<ProviderId, DriftDecision> drift) {}
+
+    private record Region(Shares shares, List<String> reasons) {}
+
+    private record Published(Generation generation, Move move, Instant at, SortedMap<RegionId, Region> regions) {
+        static Published of(Publication publication) {
+            Plan plan = publication.plan();
+            TreeMap<RegionId, Region> regions = new TreeMap<>();
+            plan.shares()
+                    .forEach((id, shares) ->
+                            regions.put(id, new Region(shares, plan.reasons().getOrDefault(id, List.of()))));
+            return new Published(publication.generation(), publication.move(), publication.at(), regions);
+        }
+
+        Publication publication(SteeredName name) {
+            TreeMap<RegionId, Shares> shares = new TreeMap<>();
+            TreeMap<RegionId, List<String>> reasons = new TreeMap<>();
+            regions.forEach((id, region) -> {
+                shares.put(id, region.shares);
+                reasons.put(id, region.reasons);
+            });
+            return new Publication(new Plan(name, shares, reasons), generation, move, at);
+        }
+    }
+
+    /** @param outSince names the failover, because an earlier version keeps the fault when the CDN returns and fails again */
+    private record Fault(Instant outSince, Optional<Instant> since) {}
+
+    /** @param fault only where the other fields do not imply it */
+    private record Failed(Instant since, Duration holdDown, Optional<Instant> cleanSince, Optional<Fault> fault) {
+        static Failed of(TargetState.Out out) {
+            boolean implied = out.equals(new TargetState.Out(out.since(), out.holdDown(), out.cleanSince()));
+            Optional<Fault> fault =
+                    implied ? Optional.empty() : Optional.of(new Fault(out.since(), out.failingSince()));
+            return new Failed(out.since(), out.holdDown(), out.cleanSince(), fault);
+        }
+
+        TargetState.Out out() {
+            return fault.filter(own -> own.outSince.equals(since))
+                    .map(own -> new TargetState.Out(since, holdDown, cleanSince, own.since))
+                    .orElseGet(() -> new TargetState.Out(since, holdDown, cleanSince));
+        }
+    }
+
     private PlanningStateJson() {}
+
+    static ObjectNode json(Memory memory) {
+        ObjectNode node = RECORDS.write(
+                new Stored(memory.publication().map(Published::of), List.of(), memory.changes(), memory.drift()));
+        memory.targetStates()
+                .byRegionAndCdn()
+                .forEach((key, place) -> node.withArrayProperty("places").add(json(key, place)));
+        return node;
+    }
+
+    private static ObjectNode json(TargetStates.Key key, StateWithRelapses place) {
+        ObjectNode node = RECORDS.write(key).setAll(RECORDS.write(place.relapses()));
+        if (!place.cache().equals(Cache.WARM)) {
+            node.setAll(RECORDS.write(place.cache()));
+        }
+        return switch (place.state()) {
+            case TargetState.In in -> node.put("standing", "in");
+            case TargetState.Returning returning ->
+                node.put("standing", "returning").setAll(RECORDS.write(returning));
+            case TargetState.Eased eased -> node.put("standing", "eased").setAll(RECORDS.write(eased));
+            case TargetState.Out out -> node.put("standing", "out").setAll(RECORDS.write(Failed.of(out)));
+            case TargetState.Drained drained -> {
+                node.put("standing", "drained").put("by", drained.interventionId());
+                drained.failed().ifPresent(out -> node.setAll(RECORDS.write(Failed.of(out))));
+                yield node;
+            }
+        };
+    }
 
     /**
      * Reads a state that another controller may have stored. One of an earlier version stores no drift: the known one
@@ -49,161 +140,49 @@ final class PlanningStateJson {
                 : new Memory(stored.publication(), stored.targetStates(), stored.changes(), known.drift());
     }
 
-    static ObjectNode json(Memory memory) {
-        ObjectNode node = StateFile.json().createObjectNode();
-        memory.publication().ifPresent(publication -> {
-            ObjectNode published = node.putObject("publication");
-            published.put("generation", publication.generation().toString());
-            published.put("move", publication.move().name());
-            published.put("at", publication.at().toString());
-            ObjectNode regions = published.putObject("regions");
-            publication.plan().shares().forEach((region, shares) -> {
-                ObjectNode ofRegion = regions.putObject(region.value());
-                ObjectNode bp = ofRegion.putObject("sharesBp");
-                shares.bp().forEach((cdn, share) -> bp.put(cdn.value(), share.intValue()));
-                ArrayNode reasons = ofRegion.putArray("reasons");
-                publication.plan().reasons().getOrDefault(region, List.of()).forEach(reasons::add);
-            });
-        });
-        ArrayNode places = node.putArray("places");
-        memory.targetStates().byRegionAndCdn().forEach((key, place) -> places.add(json(key, place)));
-        ArrayNode changes = node.putArray("changes");
-        memory.changes().forEach(at -> changes.add(at.toString()));
-        ObjectNode drift = node.putObject("drift");
-        memory.drift()
-                .forEach((provider, last) -> drift.putObject(provider.value())
-                        .put("course", last.course().name())
-                        .put("at", last.at().toString()));
-        return node;
-    }
-
-    private static ObjectNode json(TargetStates.Key key, StateWithRelapses place) {
-        ObjectNode node = StateFile.json().createObjectNode();
-        node.put("region", key.region().value());
-        node.put("cdn", key.cdn().value());
-        node.put("relapses", place.relapses().penalty());
-        node.put("relapsesAt", place.relapses().at().toString());
-        node.put("backAt", place.relapses().backAt().toString());
-        if (!place.cache().equals(StateWithRelapses.Cache.WARM)) {
-            node.put("cacheFilled", place.cache().filled());
-            node.put("cacheAt", place.cache().at().toString());
-        }
-        switch (place.state()) {
-            case TargetState.In in -> node.put("standing", "in");
-            case TargetState.Drained drained -> {
-                node.put("standing", "drained").put("by", drained.interventionId());
-                drained.failed().ifPresent(out -> write(node, out));
-            }
-            case TargetState.Returning returning ->
-                node.put("standing", "returning")
-                        .put("capBp", returning.capBp())
-                        .put("steppedAt", returning.steppedAt().toString())
-                        .put("since", returning.since().toString());
-            case TargetState.Eased eased -> {
-                node.put("standing", "eased")
-                        .put("capBp", eased.capBp())
-                        .put("steppedAt", eased.steppedAt().toString())
-                        .put("holdDown", eased.holdDown().toString());
-                eased.cleanSince().ifPresent(at -> node.put("cleanSince", at.toString()));
-            }
-            case TargetState.Out out -> {
-                node.put("standing", "out");
-                write(node, out);
-            }
-        }
-        return node;
-    }
-
-    private static void write(ObjectNode node, TargetState.Out out) {
-        node.put("since", out.since().toString()).put("holdDown", out.holdDown().toString());
-        out.cleanSince().ifPresent(at -> node.put("cleanSince", at.toString()));
-        // Only where the other fields do not imply it. An earlier version ignores it.
-        if (!out.equals(new TargetState.Out(out.since(), out.holdDown(), out.cleanSince()))) {
-            ObjectNode fault =
-                    node.putObject("fault").put("outSince", out.since().toString());
-            out.failingSince().ifPresent(at -> fault.put("since", at.toString()));
-        }
-    }
-
     /** @throws IllegalArgumentException when the node has another format */
     static Memory read(SteeredName name, JsonNode node) {
-        Optional<Publication> publication =
-                Optional.ofNullable(node.get("publication")).map(p -> publication(name, p));
-        TreeMap<TargetStates.Key, StateWithRelapses> places = new TreeMap<>();
-        for (JsonNode place : node.path("places")) {
-            places.put(
-                    new TargetStates.Key(new RegionId(text(place, "region")), new CdnId(text(place, "cdn"))),
-                    new StateWithRelapses(
-                            standing(place, node.path("publication")),
-                            new TargetState.Relapses(
-                                    place.path("relapses").asDouble(),
-                                    instant(place, "relapsesAt"),
-                                    place.has("backAt") ? instant(place, "backAt") : Instant.EPOCH),
-                            // An earlier version stores no cache.
-                            place.has("cacheAt")
-                                    ? new StateWithRelapses.Cache(
-                                            place.path("cacheFilled").asDouble(), instant(place, "cacheAt"))
-                                    : StateWithRelapses.Cache.WARM));
+        // Jackson would read null as a name without a plan.
+        if (!node.isObject() || node.path("publication").isNull()) {
+            throw new IllegalArgumentException("the plan of " + name + " is not an object");
         }
-        List<Instant> changes = new ArrayList<>();
-        node.path("changes").forEach(at -> changes.add(Instant.parse(at.asText())));
-        TreeMap<ProviderId, DriftDecision> drift = new TreeMap<>();
-        node.path("drift")
-                .properties()
-                .forEach(last -> drift.put(
-                        new ProviderId(last.getKey()),
-                        new DriftDecision(
-                                // Another writer was there, so the records stay as they are.
-                                UnknownContent.constant(
-                                        DriftDecision.Course.class,
-                                        text(last.getValue(), "course"),
-                                        DriftDecision.Course.LEAVE_REPEATED),
-                                instant(last.getValue(), "at"))));
-        return new Memory(publication, new TargetStates(places), changes, drift);
+        Stored stored = RECORDS.read(node, Stored.class);
+        TreeMap<TargetStates.Key, StateWithRelapses> places = new TreeMap<>();
+        for (ObjectNode place : stored.places) {
+            // Earlier versions store neither this time nor a cache.
+            place.putIfAbsent("backAt", place.textNode(Instant.EPOCH.toString()));
+            TargetStates.Key key = RECORDS.read(place, TargetStates.Key.class);
+            places.put(
+                    key,
+                    new StateWithRelapses(
+                            standing(key, place, stored.publication),
+                            RECORDS.read(place, TargetState.Relapses.class),
+                            place.has("cacheAt") ? RECORDS.read(place, Cache.class) : Cache.WARM));
+        }
+        return new Memory(
+                stored.publication.map(published -> published.publication(name)),
+                new TargetStates(places),
+                stored.changes,
+                stored.drift);
     }
 
-    private static Publication publication(SteeredName name, JsonNode node) {
-        TreeMap<RegionId, Shares> shares = new TreeMap<>();
-        TreeMap<RegionId, List<String>> reasons = new TreeMap<>();
-        node.path("regions").properties().forEach(region -> {
-            TreeMap<CdnId, Integer> bp = new TreeMap<>();
-            region.getValue()
-                    .path("sharesBp")
-                    .properties()
-                    .forEach(share ->
-                            bp.put(new CdnId(share.getKey()), share.getValue().asInt()));
-            shares.put(new RegionId(region.getKey()), new Shares(bp));
-            List<String> why = new ArrayList<>();
-            region.getValue().path("reasons").forEach(reason -> why.add(reason.asText()));
-            reasons.put(new RegionId(region.getKey()), why);
-        });
-        return new Publication(
-                new Plan(name, shares, reasons),
-                Generation.of(text(node, "generation")),
-                // The least urgent reason: a write of this plan has no priority and overrides nobody.
-                UnknownContent.constant(Move.class, text(node, "move"), Move.REBALANCE),
-                instant(node, "at"));
-    }
-
-    private static TargetState standing(JsonNode node, JsonNode publication) {
-        return switch (text(node, "standing")) {
+    private static TargetState standing(TargetStates.Key key, ObjectNode place, Optional<Published> published) {
+        return switch (text(place, "standing")) {
             case "in" -> new TargetState.In();
+            case "eased" -> RECORDS.read(place, TargetState.Eased.class);
+            case "out" -> RECORDS.read(place, Failed.class).out();
+            case "returning" -> {
+                // Earlier versions do not store when the return began.
+                place.putIfAbsent("since", place.get("steppedAt"));
+                yield RECORDS.read(place, TargetState.Returning.class);
+            }
             case "drained" ->
                 new TargetState.Drained(
-                        text(node, "by"), node.has("since") ? Optional.of(out(node)) : Optional.empty());
-            case "returning" ->
-                new TargetState.Returning(
-                        node.path("capBp").asInt(),
-                        instant(node, "steppedAt"),
-                        instant(node, node.has("since") ? "since" : "steppedAt"));
-            case "eased" ->
-                new TargetState.Eased(
-                        node.path("capBp").asInt(),
-                        instant(node, "steppedAt"),
-                        Duration.parse(text(node, "holdDown")),
-                        node.has("cleanSince") ? Optional.of(instant(node, "cleanSince")) : Optional.empty());
-            case "out" -> out(node);
-            default -> unchanged(node, publication);
+                        text(place, "by"),
+                        place.has("since")
+                                ? Optional.of(RECORDS.read(place, Failed.class).out())
+                                : Optional.empty());
+            default -> unchanged(key, place, published);
         };
     }
 
@@ -211,16 +190,14 @@ final class PlanningStateJson {
      * For an unknown standing: the CDN keeps its present share, and gets more only in the steps of a return. Without a share
      * it counts as failed, so that its users also wait for the hold-down and for an operator who wants to be asked.
      */
-    private static TargetState unchanged(JsonNode node, JsonNode publication) {
-        Instant at = publication.has("at") ? instant(publication, "at") : Instant.EPOCH;
-        int shareBp = publication
-                .path("regions")
-                .path(text(node, "region"))
-                .path("sharesBp")
-                .path(text(node, "cdn"))
-                .asInt();
+    private static TargetState unchanged(TargetStates.Key key, JsonNode place, Optional<Published> published) {
+        Instant at = published.map(Published::at).orElse(Instant.EPOCH);
+        int shareBp = published
+                .map(plan -> plan.regions.get(key.region()))
+                .map(region -> region.shares.of(key.cdn()))
+                .orElse(0);
         return shareBp == 0
-                ? new TargetState.Out(at, holdDown(node), Optional.empty())
+                ? new TargetState.Out(at, holdDown(place), Optional.empty())
                 : new TargetState.Returning(shareBp, at, at);
     }
 
@@ -232,29 +209,10 @@ final class PlanningStateJson {
         }
     }
 
-    private static TargetState.Out out(JsonNode node) {
-        TargetState.Out out = new TargetState.Out(
-                instant(node, "since"),
-                Duration.parse(text(node, "holdDown")),
-                node.has("cleanSince") ? Optional.of(instant(node, "cleanSince")) : Optional.empty());
-        JsonNode fault = node.path("fault");
-        // An earlier version keeps this field when the CDN returns and fails again.
-        if (!fault.path("outSince").equals(node.path("since"))) {
-            return out;
+    private static String text(JsonNode place, String field) {
+        if (!place.path(field).isTextual()) {
+            throw new IllegalArgumentException(field + ": missing, or of another type");
         }
-        Optional<Instant> failing = fault.has("since") ? Optional.of(instant(fault, "since")) : Optional.empty();
-        return new TargetState.Out(out.since(), out.holdDown(), out.cleanSince(), failing);
-    }
-
-    private static String text(JsonNode node, String key) {
-        JsonNode value = node.get(key);
-        if (value == null || !value.isTextual()) {
-            throw new IllegalArgumentException("no " + key);
-        }
-        return value.asText();
-    }
-
-    private static Instant instant(JsonNode node, String key) {
-        return Instant.parse(text(node, key));
+        return place.path(field).asText();
     }
 }

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.annotation.JsonValue;
 import com.fasterxml.jackson.annotation.Nulls;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.DeserializationContext;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonDeserializer;
@@ -59,6 +60,8 @@ final class RecordMapper {
                             JsonInclude.Value.empty().withValueInclusion(JsonInclude.Include.NON_DEFAULT)))
             .build();
 
+    private boolean strict;
+
     RecordMapper() {
         for (Class<?> type : List.of(String.class, List.class, SortedSet.class, SortedMap.class)) {
             json.configOverride(type).setSetterInfo(JsonSetter.Value.forValueNulls(Nulls.AS_EMPTY));
@@ -85,6 +88,13 @@ final class RecordMapper {
         return this;
     }
 
+    /** Refuses a name, time or constant that is missing or not a text, and a null in a list or map. */
+    RecordMapper strict() {
+        strict = true;
+        json.setDefaultSetterInfo(JsonSetter.Value.forContentNulls(Nulls.FAIL));
+        return this;
+    }
+
     /** Adds the annotations of another class to a type. */
     RecordMapper annotate(Class<?> type, Class<?> annotated) {
         json.addMixIn(type, annotated);
@@ -103,14 +113,17 @@ final class RecordMapper {
                 .addDeserializer(type, new JsonDeserializer<>() {
                     @Override
                     public T deserialize(JsonParser parser, DeserializationContext context) throws IOException {
+                        if (strict && !parser.hasToken(JsonToken.VALUE_STRING)) {
+                            throw new IllegalArgumentException("not a text");
+                        }
                         String text = parser.getValueAsString("");
                         parser.skipChildren();
                         return read.apply(text);
                     }
 
                     @Override
-                    public T getAbsentValue(DeserializationContext context) {
-                        return read.apply("");
+                    public @Nullable T getAbsentValue(DeserializationContext context) {
+                        return strict ? null : read.apply("");
                     }
                 }));
         return this;

@@ -21,14 +21,11 @@ class PlanningStateJsonTest {
             /places/0/backAt                     | missing   | "1970-01-01T00:00:00Z"
             /places/4/since                      | missing   | "2026-11-25T10:00:00Z"
             /places/0/relapses                   | missing   | 0.0
-            /places/0/relapses                   | {}        | 0.0
             /changes                             | missing   | []
-            /changes                             | 7         | []
             /drift                               | missing   | {}
             /drift/dns0/course                   | "ASK"     | "LEAVE_REPEATED"
             /publication/move                    | "DETOUR"  | "REBALANCE"
             /publication/regions/default/reasons | missing   | []
-            /publication/regions/default/reasons | [{"a":1}] | [""]
             """)
     void a_field_of_another_version_gets_a_safe_value(String field, String stored, String understood) {
         JsonNode written = PlanningStateJson.json(PlanningStateJson.read(WWW, stateWith(field, stored)));
@@ -38,16 +35,20 @@ class PlanningStateJsonTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            /publication/generation | null    | no generation
-            /publication/move       | missing | no move
-            /places/0/standing      | missing | no standing
-            /places/0/cdn           | 7       | no cdn
-            /places/1/holdDown      | missing | no holdDown
-            /places/1/cleanSince    | null    | no cleanSince
-            /places/5/by            | missing | no by
-            /drift/dns0/course      | {}      | no course
+            /publication            | null    | the plan of www.steer.example.com. is not an object
+            /publication/generation | null    | publication.generation: missing, or of another type
+            /publication/move       | missing | publication.move: missing, or of another type
+            /places/0/standing      | missing | standing: missing, or of another type
+            /places/0/cdn           | 7       | cdn: not a text
+            /places/0/relapses      | {}      | relapses: missing, or of another type
+            /places/1/holdDown      | missing | holdDown: missing, or of another type
+            /places/1/cleanSince    | "noon"  | cleanSince: Text 'noon' could not be parsed at index 0
+            /places/5/by            | missing | by: missing, or of another type
+            /changes                | 7       | changes: missing, or of another type
+            /changes                | [null]  | changes: missing, or of another type
+            /drift/dns0/course      | {}      | drift.dns0.course: not a text
             """)
-    void a_state_without_a_needed_text_is_refused(String field, String stored, String message) {
+    void a_damaged_state_is_refused_with_the_name_of_the_field(String field, String stored, String message) {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> PlanningStateJson.read(WWW, stateWith(field, stored)))
                 .withMessage(message);
