@@ -4,7 +4,6 @@ import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.config.MeterFilter;
 import io.micrometer.core.instrument.config.NamingConvention;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -157,10 +156,5 @@ record MetricDescription(String name, String labels, String meaning) {
     /** Some suffixes are added only when the metrics are written. */
     private static String withoutSuffix(String name) {
         return name.replaceFirst("_(total|info)$", "");
-    }
-
-    /** For example {@code trimtab_provider_requests_total{provider,result}}. */
-    String withLabels() {
-        return name + (labels.isEmpty() ? "" : "{" + String.join(",", Arrays.asList(labels.split(" ", -1))) + "}");
     }
 }

@@ -141,8 +141,14 @@ class ApiPageTest {
 
     private static String metrics() {
         return MetricDescription.ALL.stream()
-                .map(metric -> row(code(metric.withLabels()), metric.meaning()))
+                .map(metric -> row(code(withLabels(metric)), metric.meaning()))
                 .collect(Collectors.joining());
+    }
+
+    /** For example {@code trimtab_provider_requests_total{provider,result}}. */
+    private static String withLabels(MetricDescription metric) {
+        return metric.name()
+                + (metric.labels().isEmpty() ? "" : "{" + metric.labels().replace(' ', ',') + "}");
     }
 
     private static String code(String text) {

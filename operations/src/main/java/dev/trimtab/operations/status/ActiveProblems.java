@@ -107,12 +107,11 @@ public final class ActiveProblems {
         return sentences;
     }
 
-    /** What the users of the names in a round get now, for the beginning of a list of names. */
-    public static String summary(RoundView round, Instant now) {
-        return summary(round, errorsBp(round, now), now);
-    }
-
-    /** @param known the result of {@link #errorsBp} for these names, and perhaps for others */
+    /**
+     * What the users of the names in a round get now, for the beginning of a list of names.
+     *
+     * @param known the result of {@link #errorsBp} for these names, and perhaps for others
+     */
     public static String summary(RoundView round, Map<SteeredName, Integer> known, Instant now) {
         TreeSet<SteeredName> failing = new TreeSet<>();
         int unknown = 0;

@@ -62,12 +62,7 @@ public record UnreadyTarget(CdnId cdn, Kind kind, SortedSet<SteeredName> names, 
         names = Collections.unmodifiableSortedSet(new TreeSet<>(names));
     }
 
-    /** Finds all problems. The same problem of several names is reported once. */
-    public static List<UnreadyTarget> of(RoundView round, Map<TargetId, List<TargetSample>> samples) {
-        return of(round, round.names().values(), samples);
-    }
-
-    /** Finds the problems of these names. */
+    /** Finds the problems of these names. The same problem of several names is reported once. */
     public static List<UnreadyTarget> of(
             RoundView round, Collection<NameView> names, Map<TargetId, List<TargetSample>> samples) {
         return of(round, names, samples, new Impacts(round));

@@ -42,6 +42,7 @@ import dev.trimtab.operations.round.OperatedWorld;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -1360,7 +1361,7 @@ class SituationsTest {
                 Map.of(WWW, www, other, Specs.from(www).name(other).build())));
         stage.run(60);
         assertThat(summary(stage)).isEqualTo("No user of 2 names is known to get errors.");
-        assertThat(ActiveProblems.summary(stage.round(), stage.world.now.plusSeconds(20)))
+        assertThat(summary(stage.round(), stage.world.now.plusSeconds(20)))
                 .startsWith(
                         "It is unknown whether users of 2 of 2 names get errors. This controller's control loop stopped 20 s ago:"
                                 + " DNS keeps its last answers, and no failover happens");
@@ -1564,7 +1565,11 @@ class SituationsTest {
     }
 
     private static String summary(Stage stage) {
-        return ActiveProblems.summary(stage.round(), stage.world.now);
+        return summary(stage.round(), stage.world.now);
+    }
+
+    private static String summary(RoundView round, Instant now) {
+        return ActiveProblems.summary(round, ActiveProblems.errorsBp(round, now), now);
     }
 
     private static ActiveProblem first(Stage stage) {

@@ -19,6 +19,7 @@ import dev.trimtab.core.spec.Automation;
 import dev.trimtab.core.spec.CdnKind;
 import dev.trimtab.core.spec.FailureClass;
 import dev.trimtab.core.status.NameView;
+import dev.trimtab.core.status.RoundView;
 import dev.trimtab.link.message.TargetSample;
 import java.time.Duration;
 import java.util.List;
@@ -52,7 +53,8 @@ class UnreadyTargetTest {
         for (TargetSample sample : samples) {
             byTarget.put(sample.target(), List.of(sample));
         }
-        return UnreadyTarget.of(world.loop().view().orElseThrow(), byTarget).stream()
+        RoundView round = world.loop().view().orElseThrow();
+        return UnreadyTarget.of(round, round.names().values(), byTarget).stream()
                 .map(UnreadyTarget::sentence)
                 .toList();
     }
