@@ -3,7 +3,7 @@ package dev.trimtab.cli;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.trimtab.sim.render.ReplayJson;
+import dev.trimtab.sim.render.ResultJson;
 import dev.trimtab.sim.replay.ReplayRun;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -78,7 +78,7 @@ final class BacktestTable {
         ArrayNode all = JSON.createArrayNode();
         for (Row row : rows) {
             ObjectNode node = all.addObject().put("id", row.id()).put("policy", row.policy());
-            node.setAll(ReplayJson.score(row.score()));
+            node.setAll(ResultJson.of(row.score()));
             node.put("expectationsPassed", row.passed()).put("expectations", row.of());
         }
         return all.toPrettyString();

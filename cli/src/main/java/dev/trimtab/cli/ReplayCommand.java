@@ -4,11 +4,10 @@ import dev.trimtab.sim.engine.DecisionSnapshot;
 import dev.trimtab.sim.engine.EnginePolicy;
 import dev.trimtab.sim.engine.EngineSettings;
 import dev.trimtab.sim.engine.RoleMapping;
-import dev.trimtab.sim.render.DecisionJson;
 import dev.trimtab.sim.render.DecisionText;
-import dev.trimtab.sim.render.ReplayJson;
 import dev.trimtab.sim.render.ReplayPage;
 import dev.trimtab.sim.render.ReplayText;
+import dev.trimtab.sim.render.ResultJson;
 import dev.trimtab.sim.replay.Library;
 import dev.trimtab.sim.replay.Policy;
 import dev.trimtab.sim.replay.References;
@@ -148,7 +147,7 @@ final class ReplayCommand extends OfflineCommand {
         }
         String printed = switch (format) {
             case text -> curve.map(measured -> measured.sentence() + "\n\n").orElse("") + ReplayText.of(results);
-            case json -> ReplayJson.of(results, curve.map(MeasuredCurve::sentence));
+            case json -> ResultJson.of(results, curve.map(MeasuredCurve::sentence));
             case html -> page(scripts, results);
         };
         out.println(printed.stripTrailing());
@@ -169,7 +168,7 @@ final class ReplayCommand extends OfflineCommand {
                                 + script.length().toMinutes()
                                 + " minutes; use 11:48, an offset such as 48m, or an ISO 8601 timestamp"));
         DecisionSnapshot moment = DecisionSnapshot.of(script, settings, offset);
-        out.println(format == Format.json ? DecisionJson.of(moment, variant) : DecisionText.of(moment));
+        out.println(format == Format.json ? ResultJson.of(moment, variant) : DecisionText.of(moment));
         return ExitCode.OK;
     }
 

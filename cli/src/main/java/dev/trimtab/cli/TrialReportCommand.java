@@ -2,7 +2,7 @@ package dev.trimtab.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.config.AmountParser;
-import dev.trimtab.sim.render.TrialJson;
+import dev.trimtab.sim.render.ResultJson;
 import dev.trimtab.sim.render.TrialPage;
 import dev.trimtab.sim.render.TrialText;
 import dev.trimtab.sim.trial.TrialReport;
@@ -74,7 +74,7 @@ final class TrialReportCommand extends OfflineCommand {
         out.print(
                 switch (format) {
                     case text -> TrialText.of(report);
-                    case json -> TrialJson.of(report);
+                    case json -> ResultJson.of(report);
                     case html -> TrialPage.of(report);
                 });
         out.flush();

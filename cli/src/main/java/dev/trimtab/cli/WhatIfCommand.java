@@ -1,14 +1,12 @@
 package dev.trimtab.cli;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.config.ConfigResult;
 import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.name.Shares;
 import dev.trimtab.core.spec.Spec;
 import dev.trimtab.operations.whatif.WhatIf;
 import dev.trimtab.provider.ProviderTypes;
+import dev.trimtab.sim.render.ResultJson;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -34,8 +32,6 @@ import picocli.CommandLine.Option;
             "Example: trimtab whatif --config trimtab.yaml"
         })
 final class WhatIfCommand extends OfflineCommand {
-    private static final ObjectMapper JSON = new ObjectMapper();
-
     @Option(names = "--config", paramLabel = "FILE", required = true, description = "The configuration.")
     Path file = Path.of("trimtab.yaml");
 
@@ -84,9 +80,7 @@ final class WhatIfCommand extends OfflineCommand {
     }
 
     private void print(List<WhatIf.Row> rows, Output output) {
-        ArrayNode all = JSON.createArrayNode();
-        rows.forEach(row -> all.add(json(row)));
-        if (output.printed(all)) {
+        if (options.format != OutputOptions.Format.TABLE && output.printed(ResultJson.of(rows))) {
             return;
         }
         if (output.atTerminal()) {
@@ -173,44 +167,5 @@ final class WhatIfCommand extends OfflineCommand {
     private static String shown(Duration duration) {
         long minutes = duration.toMinutes();
         return minutes >= 120 ? minutes / 60 + " h " + minutes % 60 + " min" : minutes + " min";
-    }
-
-    private static ObjectNode json(WhatIf.Row row) {
-        ObjectNode node = JSON.createObjectNode().put("name", row.name().value());
-        ObjectNode failure = node.putObject("failure");
-        switch (row.failure()) {
-            case WhatIf.Failure.OfCdn cdn -> {
-                failure.put("kind", "cdn").put("cdn", cdn.cdn().value());
-                failure.put("region", cdn.region().map(RegionId::value).orElse(null));
-            }
-            case WhatIf.Failure.OfOrigin origin -> failure.put("kind", "origin");
-            case WhatIf.Failure.OfProvider provider ->
-                failure.put("kind", "provider")
-                        .put("provider", provider.provider().value());
-        }
-        shares(node.putObject("before"), row.course().before());
-        shares(node.putObject("atOnce"), row.course().atOnce());
-        shares(node.putObject("settled"), row.course().settled());
-        node.put(
-                "settledAfterSeconds",
-                row.settledAfter().map(Duration::toSeconds).orElse(null));
-        node.put(
-                "restoredAfterSeconds",
-                row.restoredAfter().map(Duration::toSeconds).orElse(null));
-        ObjectNode ruling = node.putObject("ruling").put("result", row.heldBy().isPresent() ? "hold" : "allow");
-        row.heldBy()
-                .ifPresent(hold -> ruling.put("rule", hold.rule())
-                        .put("reason", hold.reason())
-                        .put("lifts", hold.lifts()));
-        ArrayNode notes = node.putArray("notes");
-        row.notes().forEach(notes::add);
-        return node;
-    }
-
-    private static void shares(ObjectNode node, SortedMap<RegionId, Shares> shares) {
-        shares.forEach((region, split) -> {
-            ObjectNode bp = node.putObject(region.value());
-            split.bp().forEach((cdn, share) -> bp.put(cdn.value(), share));
-        });
     }
 }

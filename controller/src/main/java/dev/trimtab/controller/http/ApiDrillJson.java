@@ -2,12 +2,10 @@ package dev.trimtab.controller.http;
 
 import dev.trimtab.operations.drill.Drill;
 import dev.trimtab.operations.drill.DrillApproval;
-import dev.trimtab.operations.drill.DrillFinding;
 import dev.trimtab.operations.drill.DrillFindings;
 import dev.trimtab.operations.drill.DrillMeasurements;
 import dev.trimtab.operations.drill.DrillResults;
 import dev.trimtab.operations.drill.DrillRun;
-import dev.trimtab.operations.drill.Exposure;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.util.Optional;
@@ -42,13 +40,13 @@ final class ApiDrillJson {
                 .put("objectives", run.objectives().stream().map(ApiDrillJson::objective))
                 .put("figures", DrillResults.figures(run))
                 .put("curve", run.measured().curve())
-                .put("samples", run.measured().samples().stream().map(ApiDrillJson::sample))
+                .put("samples", run.measured().samples())
                 .putIfPresent("approval", run.approval().map(approval -> approval(run, approval)))
                 .putIfPresent("pausedUntil", run.pause().map(DrillRun.Pause::until))
                 .put("before", run.before())
                 .put("during", run.during())
                 .put("timeline", run.timeline())
-                .put("findings", DrillFindings.of(run).stream().map(ApiDrillJson::finding))
+                .put("findings", DrillFindings.of(run))
                 .json();
     }
 
@@ -58,41 +56,6 @@ final class ApiDrillJson {
                 .put("required", approval.required())
                 .put("until", approval.until())
                 .put("given", approval.given());
-    }
-
-    private static ApiJson finding(DrillFinding finding) {
-        ApiJson json = new ApiJson()
-                .put("id", finding.id())
-                .put("text", finding.text())
-                .put("state", finding.state());
-        finding.task()
-                .ifPresent(task -> json.put("owner", task.owner())
-                        .put("due", task.due().toString())
-                        .put("enteredBy", task.actor())
-                        .put("enteredAt", task.at()));
-        finding.closed()
-                .ifPresent(closed -> json.put("closedBy", closed.actor())
-                        .put("closedAt", closed.at())
-                        .put("note", closed.note()));
-        return json;
-    }
-
-    private static ApiJson exposure(Exposure exposure) {
-        return new ApiJson()
-                .put("cdn", exposure.cdn())
-                .put("gaps", exposure.gaps())
-                .put("beforeBp", exposure.beforeBp())
-                .put("peakBp", exposure.peakBp())
-                .put("from", exposure.from())
-                .putIfPresent("until", exposure.until());
-    }
-
-    private static ApiJson sample(DrillMeasurements.Sample sample) {
-        return new ApiJson()
-                .put("at", sample.at())
-                .put("shareBp", sample.shareBp())
-                .putIfPresent("requestsBp", sample.requestsBp())
-                .putIfPresent("originRps", sample.originRps());
     }
 
     private static ApiJson objective(DrillMeasurements.Objective objective) {
@@ -125,7 +88,7 @@ final class ApiDrillJson {
             case Drill.RealFailover failover ->
                 json.put("names", failover.names())
                         .put("namesInAll", failover.namesInAll())
-                        .put("exposures", failover.exposures().stream().map(ApiDrillJson::exposure))
+                        .put("exposures", failover.exposures())
                         .put("approvedBy", failover.approvedBy())
                         .put("interventions", failover.interventions())
                         .put("configuration", failover.configuration());

@@ -1,52 +1,40 @@
 package dev.trimtab.controller.http;
 
-import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.databind.JsonSerializer;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.SerializerProvider;
-import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
 import dev.trimtab.controller.notify.NotificationTest;
 import dev.trimtab.core.health.HealthState;
 import dev.trimtab.core.health.VantageEjection;
 import dev.trimtab.core.health.Verdict;
-import dev.trimtab.core.name.CdnId;
-import dev.trimtab.core.name.HostName;
-import dev.trimtab.core.name.Network;
-import dev.trimtab.core.name.ProbeId;
-import dev.trimtab.core.name.ProviderId;
-import dev.trimtab.core.name.RegionId;
-import dev.trimtab.core.name.Shares;
-import dev.trimtab.core.name.SteeredName;
-import dev.trimtab.core.name.VantageId;
+import dev.trimtab.core.health.Vote;
 import dev.trimtab.core.observe.PhaseDurations;
-import dev.trimtab.core.records.Generation;
+import dev.trimtab.core.plan.Plan;
+import dev.trimtab.core.plan.TargetState;
+import dev.trimtab.core.records.Publication;
 import dev.trimtab.core.safety.RuleResult;
 import dev.trimtab.core.spec.QuorumSpec;
 import dev.trimtab.core.sync.TestWriteHistory;
 import dev.trimtab.core.verify.Convergence;
+import dev.trimtab.core.verify.Verification;
 import dev.trimtab.link.message.ProbeEvidence;
 import dev.trimtab.link.message.ProbeFlaw;
 import dev.trimtab.operations.drill.DrillApproval;
+import dev.trimtab.operations.drill.DrillFinding;
+import dev.trimtab.operations.drill.DrillMeasurements;
 import dev.trimtab.operations.drill.DrillOutcome;
 import dev.trimtab.operations.drill.DrillResults;
 import dev.trimtab.operations.drill.DrillRun;
+import dev.trimtab.operations.drill.Exposure;
 import dev.trimtab.operations.port.ReplacedRecords;
+import dev.trimtab.operations.schedule.DrillCoverage;
 import dev.trimtab.operations.status.PublicStatus;
+import dev.trimtab.sim.render.RecordWriter;
 import dev.trimtab.store.StoreState;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import java.io.IOException;
-import java.lang.reflect.Method;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Collection;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -54,60 +42,60 @@ import org.jspecify.annotations.Nullable;
  * texts, durations in milliseconds, shares in basis points, an empty {@code Optional} as null, streams as lists.
  */
 final class ApiJson {
-    private static final SimpleModule TYPES = new SimpleModule();
-
-    static {
-        for (Class<?> type : List.of(
-                SteeredName.class,
-                HostName.class,
-                CdnId.class,
-                RegionId.class,
-                VantageId.class,
-                ProviderId.class,
-                ProbeId.class,
-                Network.class,
-                Generation.class,
-                Instant.class)) {
-            as(type, Object::toString);
-        }
-        as(Enum.class, ApiJson::word);
-        as(Verdict.State.class, Enum::name);
-        as(HealthState.class, Enum::name);
-        as(Duration.class, Duration::toMillis);
-        as(Shares.class, Shares::bp);
-        as(ApiJson.class, object -> object.json);
-        as(JsonObject.class, JsonObject::getMap);
-        as(JsonArray.class, JsonArray::getList);
-
-        sent(ApiProblem.Fault.class, "pointer detail");
-        sent(ConfigEdits.Waiting.class, "digest since removes=losses");
-        sent(Convergence.Point.class, "afterMs=after following asked");
-        sent(DrillOutcome.class, "by because");
-        sent(DrillApproval.Given.class, "actor at");
-        sent(DrillResults.Figure.class, "what value");
-        sent(DrillRun.Entry.class, "at sentence");
-        sent(NotificationTest.Reply.class, "service accepted answer");
-        sent(PhaseDurations.class, "dnsMicros connectMicros tlsMicros firstByteMicros totalMicros");
-        sent(ProbeEvidence.ShownCertificate.class, "subject issuer notBefore notAfter names nameCount sha256");
-        sent(ProbeFlaw.class, "probe sentence");
-        sent(PublicStatus.class, "asOf=at state incidents services moreServices=more");
-        sent(PublicStatus.Incident.class, "state since sentence hosts hostsInAll=inAll");
-        sent(PublicStatus.Service.class, "host state since");
-        sent(QuorumSpec.class, "networks reporting");
-        sent(RecordAdoption.Foreign.class, "provider held becomes");
-        sent(RecordEdits.Edit.class, "name provider records then");
-        sent(ReplacedRecords.class, "provider at actor records=raw");
-        sent(RuleResult.class, "rule outcome numbers=reason lifts");
-        sent(StoreState.class, "kind reachable=up since sentence");
-        sent(TestWriteHistory.Trial.class, "at accepted answer");
-        sent(VantageEjection.class, "why since reason");
-
-        as(Record.class, other -> {
-            throw new IllegalStateException(other.getClass() + " needs the names of its fields in ApiJson");
-        });
-    }
-
-    private static final ObjectMapper MAPPER = new ObjectMapper().registerModules(new Jdk8Module(), TYPES);
+    /** If you rename a component of one of these records, every test of the API fails until you name it here. */
+    private static final ObjectMapper MAPPER = new RecordWriter()
+            .as(Verdict.State.class, Enum::name)
+            .as(HealthState.class, Enum::name)
+            .as(Duration.class, Duration::toMillis)
+            .as(Plan.class, NameJson::plan)
+            .as(ApiJson.class, object -> object.json)
+            .as(JsonObject.class, JsonObject::getMap)
+            .as(JsonArray.class, JsonArray::getList)
+            .fields(ApiProblem.Fault.class, "pointer detail")
+            .fields(ConfigEdits.Waiting.class, "digest since removes=losses")
+            .fields(Convergence.Point.class, "afterMs=after following asked")
+            .fields(DrillApproval.Given.class, "actor at")
+            .fields(
+                    DrillCoverage.Cell.class,
+                    "kind lastPassedAt?=passed.requestedAt run?=passed.id nextAt?=next overdue")
+            .fields(
+                    DrillFinding.class,
+                    "id text state owner?=task.owner due?=task.due enteredBy?=task.actor enteredAt?=task.at"
+                            + " closedBy?=closed.actor closedAt?=closed.at note?=closed.note")
+            .fields(DrillMeasurements.Sample.class, "at shareBp requestsBp? originRps?")
+            .fields(DrillOutcome.class, "by because")
+            .fields(DrillResults.Figure.class, "what value")
+            .fields(DrillRun.Entry.class, "at sentence")
+            .fields(Exposure.class, "cdn gaps beforeBp peakBp from until?")
+            .fields(NotificationTest.Reply.class, "service accepted answer")
+            .fields(PhaseDurations.class, "dnsMicros connectMicros tlsMicros firstByteMicros totalMicros")
+            .fields(ProbeEvidence.ShownCertificate.class, "subject issuer notBefore notAfter names nameCount sha256")
+            .fields(ProbeFlaw.class, "probe sentence")
+            .fields(PublicStatus.Incident.class, "state since sentence hosts hostsInAll=inAll")
+            .fields(PublicStatus.Service.class, "host state since")
+            .fields(PublicStatus.class, "asOf=at state incidents services moreServices=more")
+            .fields(Publication.class, "generation move at plan")
+            .fields(QuorumSpec.class, "networks reporting")
+            .fields(RecordAdoption.Foreign.class, "provider held becomes")
+            .fields(RecordEdits.Edit.class, "name provider records then")
+            .fields(ReplacedRecords.class, "provider at actor records=raw")
+            .fields(RuleResult.class, "rule outcome numbers=reason lifts")
+            .fields(StoreState.class, "kind reachable=up since sentence")
+            .fields(TargetState.Drained.class, "state:drained intervention=interventionId")
+            .fields(TargetState.Eased.class, "state:eased capBp steppedAt cleanSince")
+            .fields(TargetState.In.class, "state:in")
+            .fields(TargetState.Out.class, "state:out since holdDownMs=holdDown cleanSince returnsAt")
+            .fields(TargetState.Returning.class, "state:returning capBp steppedAt")
+            .fields(TestWriteHistory.Trial.class, "at accepted answer")
+            .fields(VantageEjection.class, "why since reason")
+            .fields(Verdict.class, "cdn=target.cdn state since cause reporting agreeing reason attribution votes")
+            .fields(Verification.Converged.class, "state:converged detail=sentence")
+            .fields(Verification.Diverged.class, "state:diverged detail=what")
+            .fields(Verification.Spreading.class, "state:spreading detail=what")
+            .fields(Verification.Unseen.class, "state:unseen detail=why")
+            .fields(Vote.class, "vantage network family state since cause reason")
+            .mapper()
+            .registerModule(new Jdk8Module());
 
     private final JsonObject json = new JsonObject();
 
@@ -134,52 +122,11 @@ final class ApiJson {
         return json;
     }
 
-    static JsonObject of(Record value) {
-        return new ApiJson().put("value", value).json.getJsonObject("value");
+    static JsonObject of(Object record) {
+        return new ApiJson().put("value", record).json.getJsonObject("value");
     }
 
     static JsonArray list(Collection<?> values) {
         return new ApiJson().put("values", values).json.getJsonArray("values");
-    }
-
-    /** An enum constant in the API's spelling: {@code AWAIT_APPROVAL} becomes {@code await-approval}. */
-    static String word(Enum<?> constant) {
-        return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
-    }
-
-    private static <T> void as(Class<T> type, Function<T, Object> form) {
-        TYPES.addSerializer(type, new JsonSerializer<>() {
-            @Override
-            public void serialize(T value, JsonGenerator out, SerializerProvider others) throws IOException {
-                others.defaultSerializeValue(form.apply(value), out);
-            }
-        });
-    }
-
-    /**
-     * Sends a record as it is, under fixed names. If you rename a component, every test of the API fails until you name it here.
-     *
-     * @param fields separated by spaces; {@code field=component} where the two differ
-     */
-    private static void sent(Class<? extends Record> type, String fields) {
-        Map<String, Method> accessors = new LinkedHashMap<>();
-        for (String field : fields.split(" ", -1)) {
-            try {
-                accessors.put(field.replaceFirst("=.*", ""), type.getMethod(field.replaceFirst(".*=", "")));
-            } catch (NoSuchMethodException renamed) {
-                throw new IllegalArgumentException(type + " has no component for " + field, renamed);
-            }
-        }
-        as(type, record -> {
-            Map<String, Object> values = new LinkedHashMap<>();
-            accessors.forEach((field, accessor) -> {
-                try {
-                    values.put(field, accessor.invoke(record));
-                } catch (ReflectiveOperationException hidden) {
-                    throw new IllegalStateException(type + " cannot be read", hidden);
-                }
-            });
-            return values;
-        });
     }
 }

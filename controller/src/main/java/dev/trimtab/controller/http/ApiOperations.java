@@ -205,7 +205,10 @@ final class ApiOperations {
         blocking("config", request -> tagged(request, configs.inForce()));
         blocking("configRevision", request -> tagged(request, configs.revision(parameter(request, "id"))));
         blocking("configRevisions", request -> ApiExchange.json(request, 200, configs.history(ListPage.of(request))));
-        blocking("drillCoverage", request -> ApiExchange.json(request, 200, DrillCoverageJson.of(ports, request)));
+        blocking(
+                "drillCoverage",
+                request -> ApiExchange.json(
+                        request, 200, drills.coverage(ListPage.of(request), RequestBody.steered(request))));
         answer(
                 "drillRuns",
                 request -> ApiExchange.json(

@@ -2,6 +2,7 @@ package dev.trimtab.controller.http;
 
 import dev.trimtab.core.event.Event;
 import dev.trimtab.core.name.SteeredName;
+import dev.trimtab.core.status.RoundView;
 import dev.trimtab.operations.audit.AuditEntry;
 import dev.trimtab.operations.drill.Drill;
 import dev.trimtab.operations.drill.DrillCommands;
@@ -10,7 +11,9 @@ import dev.trimtab.operations.drill.DrillFinding;
 import dev.trimtab.operations.drill.DrillFindings;
 import dev.trimtab.operations.drill.DrillRun;
 import dev.trimtab.operations.round.DrillPreflight;
+import dev.trimtab.operations.schedule.DrillCoverage;
 import dev.trimtab.operations.schedule.DrillTemplates;
+import dev.trimtab.sim.render.RecordWriter;
 import dev.trimtab.sim.shadow.ShadowDrill;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -53,6 +56,25 @@ final class DrillRoutes {
         JsonArray items = new JsonArray();
         part.items().forEach(run -> items.add(ApiDrillJson.listed(run)));
         return part.head().put("items", items);
+    }
+
+    /** For each name, every kind of drill. */
+    JsonObject coverage(ListPage page, Optional<SteeredName> wanted) {
+        RoundView round = ports.round();
+        DrillCoverage coverage = new DrillCoverage(
+                round, ports.drills().runs().all(), ports.clock().instant());
+        ListPage.Part<SteeredName> part = page.of(
+                round.spec().names().keySet().stream()
+                        .filter(name -> wanted.map(name::equals).orElse(true))
+                        .toList(),
+                SteeredName::value,
+                Comparator.naturalOrder());
+        return part.head()
+                .put(
+                        "items",
+                        ApiJson.list(part.items().stream()
+                                .map(name -> new ApiJson().put("name", name).put("kinds", coverage.of(name)))
+                                .toList()));
     }
 
     DrillRun run(String id) {
@@ -232,7 +254,7 @@ final class DrillRoutes {
                         run,
                         actor,
                         finding.orElse(
-                                next.timeline().getLast().sentence() + ", in stage " + ApiJson.word(run.stage())));
+                                next.timeline().getLast().sentence() + ", in stage " + RecordWriter.word(run.stage())));
             }
             if (StoreResponses.write(() -> ports.drills().runs().put(next))) {
                 if (finding.isEmpty()) {

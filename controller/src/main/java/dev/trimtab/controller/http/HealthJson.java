@@ -3,7 +3,6 @@ package dev.trimtab.controller.http;
 import dev.trimtab.core.health.Attribution;
 import dev.trimtab.core.health.VantageEjection;
 import dev.trimtab.core.health.Verdict;
-import dev.trimtab.core.health.Vote;
 import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.Shares;
 import dev.trimtab.core.name.TargetId;
@@ -17,6 +16,7 @@ import dev.trimtab.link.message.TargetSample;
 import dev.trimtab.operations.status.ActiveProblems;
 import dev.trimtab.operations.status.CdnTraffic;
 import dev.trimtab.operations.status.UnreadyTarget;
+import dev.trimtab.sim.render.RecordWriter;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.time.Instant;
@@ -56,7 +56,7 @@ final class HealthJson {
         return name.regions().stream().map(region -> {
             Stream<Verdict> verdicts = name.spec().targets().stream()
                     .flatMap(target -> NameJson.verdict(name, region, target.cdn()).stream());
-            return new ApiJson().put("region", region).put("targets", verdicts.map(HealthJson::verdict));
+            return new ApiJson().put("region", region).put("targets", verdicts);
         });
     }
 
@@ -76,30 +76,6 @@ final class HealthJson {
         return reading instanceof Reading.Known(double value) ? Optional.of(value) : Optional.empty();
     }
 
-    private static ApiJson verdict(Verdict verdict) {
-        return new ApiJson()
-                .put("cdn", verdict.target().cdn())
-                .put("state", verdict.state())
-                .put("since", verdict.since())
-                .put("cause", verdict.cause())
-                .put("reporting", verdict.reporting())
-                .put("agreeing", verdict.agreeing())
-                .put("reason", verdict.reason())
-                .put("attribution", verdict.attribution())
-                .put("votes", verdict.votes().stream().map(HealthJson::vote));
-    }
-
-    private static ApiJson vote(Vote vote) {
-        return new ApiJson()
-                .put("vantage", vote.vantage())
-                .put("network", vote.network())
-                .put("family", vote.family())
-                .put("state", vote.state())
-                .put("since", vote.since())
-                .put("cause", vote.cause())
-                .put("reason", vote.reason());
-    }
-
     private static ApiJson leftOut(RoundView view, RoundView.VantageView vantage) {
         String silent = vantage.reportAge()
                 .map(age -> "its last report is " + age.toSeconds() + " s old")
@@ -110,7 +86,9 @@ final class HealthJson {
                 .put("network", vantage.network())
                 .put(
                         "why",
-                        vantage.muted().map(mute -> ApiJson.word(mute.why())).orElse("silent"))
+                        vantage.muted()
+                                .map(mute -> RecordWriter.word(mute.why()))
+                                .orElse("silent"))
                 .put("reason", vantage.muted().map(VantageEjection::reason).orElse(silent));
     }
 

@@ -44,7 +44,9 @@ final class NameExplanation {
                                 .put("cdn", target.cdn())
                                 .put(
                                         "standing",
-                                        NameJson.standing(view.targetStates().of(region, target.cdn())))));
+                                        view.targetStates()
+                                                .of(region, target.cdn())
+                                                .state())));
         List<String> text = sentences(round, view, evidence, now);
         replaced.forEach(one -> text.add(one.actor() + " replaced these records at provider " + one.provider() + " on "
                 + one.at() + ": " + one.raw().replace("\n", ", ") + "."));
@@ -134,7 +136,7 @@ final class NameExplanation {
         String seen = syncStatus
                 .verification()
                 .map(verification ->
-                        "; verification: " + NameJson.verification(verification).getString("detail"))
+                        "; verification: " + ApiJson.of(verification).getString("detail"))
                 .orElse("");
         return "Provider " + syncStatus.provider() + " (" + syncStatus.state().word() + "): " + held + ", generation "
                 + syncStatus.generation() + seen + trouble + ".";

@@ -6,15 +6,12 @@ import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.name.Shares;
 import dev.trimtab.core.name.SteeredName;
 import dev.trimtab.core.plan.Plan;
-import dev.trimtab.core.plan.StateWithRelapses;
 import dev.trimtab.core.plan.TargetState;
-import dev.trimtab.core.records.Publication;
 import dev.trimtab.core.safety.Decision;
 import dev.trimtab.core.safety.RuleResult;
 import dev.trimtab.core.spec.NameSpec;
 import dev.trimtab.core.status.NameView;
 import dev.trimtab.core.status.RoundView;
-import dev.trimtab.core.verify.Verification;
 import dev.trimtab.operations.port.ReplacedRecords;
 import dev.trimtab.operations.status.ActiveProblems;
 import io.vertx.core.json.JsonObject;
@@ -70,7 +67,7 @@ final class NameJson {
                 .put("quorum", view.spec().quorum())
                 .put("decision", decision(view.decision()))
                 .put("lastMove", view.lastMove().map(NameJson::decision))
-                .put("publication", view.publication().map(NameJson::publication))
+                .put("publication", view.publication())
                 .json();
     }
 
@@ -92,7 +89,7 @@ final class NameJson {
                     .put("since", verdict.map(Verdict::since))
                     .put("cause", verdict.flatMap(Verdict::cause))
                     .put("reason", verdict.map(Verdict::reason).orElse("no verdict yet"))
-                    .put("standing", standing(view.targetStates().of(region, cdn)))
+                    .put("standing", view.targetStates().of(region, cdn).state())
                     .putIfPresent(
                             "nextStepAt",
                             nextStep(view, view.targetStates().of(region, cdn).state()))
@@ -113,28 +110,6 @@ final class NameJson {
 
     static Optional<Verdict> verdict(NameView view, RegionId region, CdnId cdn) {
         return Optional.ofNullable(view.verdicts().get(region)).map(ofRegion -> ofRegion.get(cdn));
-    }
-
-    static ApiJson standing(StateWithRelapses place) {
-        ApiJson json = new ApiJson();
-        return switch (place.state()) {
-            case TargetState.In in -> json.put("state", "in");
-            case TargetState.Out out ->
-                json.put("state", "out")
-                        .put("since", out.since())
-                        .put("holdDownMs", out.holdDown())
-                        .put("cleanSince", out.cleanSince())
-                        .put("returnsAt", out.returnsAt());
-            case TargetState.Eased eased ->
-                json.put("state", "eased")
-                        .put("capBp", eased.capBp())
-                        .put("steppedAt", eased.steppedAt())
-                        .put("cleanSince", eased.cleanSince());
-            case TargetState.Returning returning ->
-                json.put("state", "returning").put("capBp", returning.capBp()).put("steppedAt", returning.steppedAt());
-            case TargetState.Drained drained ->
-                json.put("state", "drained").put("intervention", drained.interventionId());
-        };
     }
 
     static JsonObject weights(NameView view) {
@@ -162,22 +137,10 @@ final class NameJson {
                         .put("generation", status.generation())
                         .put("acceptedAt", status.acceptedAt().isAfter(Instant.EPOCH) ? status.acceptedAt() : null)
                         .put("held", status.held().map(set -> set.shares()))
-                        .put("verification", status.verification().map(NameJson::verification))
+                        .put("verification", status.verification())
                         .put("attempts", status.attempts())
                         .put("retryAt", status.attempts() > 0 ? status.retryAt() : null)
                         .put("trouble", status.trouble()));
-    }
-
-    static JsonObject verification(Verification verification) {
-        JsonObject json = new JsonObject();
-        return switch (verification) {
-            case Verification.Converged converged ->
-                json.put("state", "converged").put("detail", converged.sentence());
-            case Verification.Spreading spreading ->
-                json.put("state", "spreading").put("detail", spreading.what());
-            case Verification.Diverged diverged -> json.put("state", "diverged").put("detail", diverged.what());
-            case Verification.Unseen unseen -> json.put("state", "unseen").put("detail", unseen.why());
-        };
     }
 
     static ApiJson decision(Decision decision) {
@@ -189,7 +152,7 @@ final class NameJson {
                 .put("ruling", ruling(decision.heldBy()))
                 .put("rules", decision.rules())
                 .put("planDigest", decision.wanted().map(Plan::digest))
-                .put("plan", decision.wanted().map(NameJson::plan));
+                .put("plan", decision.wanted());
     }
 
     static JsonObject ruling(Optional<RuleResult> heldBy) {
@@ -199,15 +162,7 @@ final class NameJson {
         return ruling;
     }
 
-    private static ApiJson publication(Publication done) {
-        return new ApiJson()
-                .put("generation", done.generation())
-                .put("move", done.move())
-                .put("at", done.at())
-                .put("plan", plan(done.plan()));
-    }
-
-    private static ApiJson plan(Plan plan) {
+    static ApiJson plan(Plan plan) {
         Stream<ApiJson> regions = plan.shares().keySet().stream()
                 .map(region -> new ApiJson()
                         .put("region", region)

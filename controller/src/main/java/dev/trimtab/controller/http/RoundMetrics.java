@@ -17,6 +17,7 @@ import dev.trimtab.operations.status.BlockedFailover;
 import dev.trimtab.operations.status.Blocker;
 import dev.trimtab.operations.status.JudgingNetworks;
 import dev.trimtab.operations.status.LargeInstallation;
+import dev.trimtab.sim.render.RecordWriter;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -245,7 +246,7 @@ final class RoundMetrics {
                             "region",
                             region.value(),
                             "state",
-                            ApiJson.word(state));
+                            RecordWriter.word(state));
                 }
             }
         }

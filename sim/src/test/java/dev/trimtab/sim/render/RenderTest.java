@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 class RenderTest {
     @Test
     void one_run_is_an_object_with_the_documented_keys() throws IOException {
-        JsonNode json = new ObjectMapper().readTree(ReplayJson.of(List.of(naive(Optional.empty()))));
+        JsonNode json = new ObjectMapper().readTree(ResultJson.of(List.of(naive(Optional.empty())), Optional.empty()));
 
         assertThat(json.fieldNames()).toIterable().containsExactly("id", "variant", "policy", "score", "expect");
         assertThat(json.get("id").asText()).isEqualTo("fastly-2021-06-08");
@@ -44,7 +44,7 @@ class RenderTest {
     void several_runs_are_an_array() throws IOException {
         Replays.Result result = naive(Optional.empty());
 
-        assertThat(new ObjectMapper().readTree(ReplayJson.of(List.of(result, result))))
+        assertThat(new ObjectMapper().readTree(ResultJson.of(List.of(result, result), Optional.empty())))
                 .hasSize(2);
     }
 

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.within;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.trimtab.core.event.Event;
-import dev.trimtab.sim.render.TrialJson;
+import dev.trimtab.sim.render.ResultJson;
 import dev.trimtab.sim.render.TrialPage;
 import dev.trimtab.sim.render.TrialText;
 import java.io.StringReader;
@@ -161,7 +161,7 @@ class TrialReportTest {
                 .satisfies(text -> assertThat(text.lines())
                         .allSatisfy(line -> assertThat(line).hasSizeLessThanOrEqualTo(80)));
         assertThat(new ObjectMapper()
-                        .readTree(TrialJson.of(report))
+                        .readTree(ResultJson.of(report))
                         .at("/moves/0/sparedMinutes")
                         .asDouble())
                 .isCloseTo(14.5, within(1e-9));

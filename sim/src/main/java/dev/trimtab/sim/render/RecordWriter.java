@@ -1,0 +1,159 @@
+package dev.trimtab.sim.render;
+
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.databind.JsonSerializer;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.SerializerProvider;
+import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
+import com.fasterxml.jackson.databind.module.SimpleModule;
+import dev.trimtab.core.name.CdnId;
+import dev.trimtab.core.name.HostName;
+import dev.trimtab.core.name.Network;
+import dev.trimtab.core.name.ProbeId;
+import dev.trimtab.core.name.ProviderId;
+import dev.trimtab.core.name.RegionId;
+import dev.trimtab.core.name.Shares;
+import dev.trimtab.core.name.SteeredName;
+import dev.trimtab.core.name.VantageId;
+import dev.trimtab.core.records.Generation;
+import java.io.IOException;
+import java.lang.reflect.Method;
+import java.lang.reflect.ParameterizedType;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Tells Jackson how to write records for other programs, in the API and in the output of commands. Names and times are texts,
+ * constants are words, shares are basis points, and an empty {@code Optional} is null. A record is written only after its
+ * fields were named, so neither a new nor a renamed component changes the output unnoticed.
+ */
+public final class RecordWriter {
+    private final SimpleModule forms = new SimpleModule();
+
+    public RecordWriter() {
+        for (Class<?> type : List.of(
+                SteeredName.class,
+                HostName.class,
+                CdnId.class,
+                RegionId.class,
+                VantageId.class,
+                ProviderId.class,
+                ProbeId.class,
+                Network.class,
+                Generation.class,
+                Instant.class,
+                LocalDate.class)) {
+            as(type, Object::toString);
+        }
+        as(Enum.class, RecordWriter::word);
+        as(Shares.class, Shares::bp);
+        as(Optional.class, RecordWriter::content);
+        as(Record.class, other -> {
+            throw new IllegalStateException(other.getClass() + " needs the names of its fields: RecordWriter.fields");
+        });
+    }
+
+    /** An enum constant as a word: {@code AWAIT_APPROVAL} becomes {@code await-approval}. */
+    public static String word(Enum<?> constant) {
+        return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    /** Writes another value in place of each value of a type. */
+    public <T> RecordWriter as(Class<T> type, Function<T, @Nullable Object> form) {
+        forms.addSerializer(type, new JsonSerializer<>() {
+            @Override
+            public void serialize(T value, JsonGenerator out, SerializerProvider others) throws IOException {
+                others.defaultSerializeValue(form.apply(value), out);
+            }
+        });
+        return this;
+    }
+
+    /**
+     * Names the fields of a record, separated by spaces.
+     *
+     * <ul>
+     *   <li>{@code since} is the result of the method with this name, and {@code cdn=target.cdn} that of other methods.
+     *   <li>{@code until?} is left out when it is empty.
+     *   <li>{@code state:out} is always this text.
+     * </ul>
+     *
+     * @throws IllegalArgumentException when the record has no such method
+     */
+    public RecordWriter fields(Class<? extends Record> type, String fields) {
+        List<Field> all = Arrays.stream(fields.split(" ", -1))
+                .map(field -> Field.of(type, field))
+                .toList();
+        return as(type, record -> {
+            Map<String, @Nullable Object> values = new LinkedHashMap<>();
+            for (Field field : all) {
+                Object value = field.value.apply(record);
+                if (value != null || !field.optional) {
+                    values.put(field.name, value);
+                }
+            }
+            return values;
+        });
+    }
+
+    public ObjectMapper mapper() {
+        // Otherwise the decimal 100 would become 1E+2.
+        return new ObjectMapper()
+                .configure(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES, false)
+                .registerModule(forms);
+    }
+
+    private static @Nullable Object content(@Nullable Object value) {
+        return value instanceof Optional<?> optional ? optional.orElse(null) : value;
+    }
+
+    private record Field(String name, boolean optional, Function<Object, @Nullable Object> value) {
+        static Field of(Class<?> type, String field) {
+            String name = field.replaceFirst("[?=:].*", "");
+            if (field.contains(":")) {
+                return new Field(name, false, record -> field.substring(name.length() + 1));
+            }
+            List<Method> path = new ArrayList<>();
+            Class<?> owner = type;
+            for (String step : (field.contains("=") ? field.replaceFirst(".*=", "") : name).split("\\.", -1)) {
+                Method method;
+                try {
+                    method = owner.getMethod(step);
+                } catch (NoSuchMethodException renamed) {
+                    throw new IllegalArgumentException(
+                            owner + " has no method " + step + " for the field " + name, renamed);
+                }
+                // The record need not be public.
+                method.setAccessible(true);
+                path.add(method);
+                owner = method.getGenericReturnType() instanceof ParameterizedType generic
+                                && generic.getRawType() == Optional.class
+                                && generic.getActualTypeArguments()[0] instanceof Class<?> content
+                        ? content
+                        : method.getReturnType();
+            }
+            return new Field(name, field.contains("?"), record -> follow(path, record));
+        }
+
+        private static @Nullable Object follow(List<Method> path, Object record) {
+            Object value = record;
+            for (Method method : path) {
+                try {
+                    value = value == null ? null : content(method.invoke(value));
+                } catch (ReflectiveOperationException failed) {
+                    throw new IllegalStateException(method + " failed", failed);
+                }
+            }
+            return value;
+        }
+    }
+}

@@ -1,0 +1,157 @@
+package dev.trimtab.sim.render;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.trimtab.core.health.Verdict;
+import dev.trimtab.core.health.Vote;
+import dev.trimtab.core.name.CdnId;
+import dev.trimtab.core.name.RegionId;
+import dev.trimtab.core.plan.Plan;
+import dev.trimtab.core.safety.Decision;
+import dev.trimtab.core.safety.RuleResult;
+import dev.trimtab.operations.status.Explanation;
+import dev.trimtab.operations.whatif.WhatIf;
+import dev.trimtab.sim.engine.DecisionSnapshot;
+import dev.trimtab.sim.replay.Expectations;
+import dev.trimtab.sim.replay.ReplayRun;
+import dev.trimtab.sim.replay.Replays;
+import dev.trimtab.sim.trial.TrialReport;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** The results of replays, trials and what-if as JSON. */
+public final class ResultJson {
+    /** Decimals of a score; more would only show rounding errors. */
+    private static final int DECIMALS = 3;
+
+    private record Moment(
+            DecisionSnapshot snapshot, Optional<String> variant, Optional<Decided> inForce, Decided decision) {}
+
+    private record Decided(
+            Instant at,
+            Decision decision,
+            Explanation explanation,
+            SortedMap<RegionId, SortedMap<CdnId, Verdict>> verdicts) {}
+
+    /** Each region has a list of reasons, even an empty one. */
+    private record Explained(Plan plan, SortedMap<RegionId, List<String>> reasons) {
+        static Explained of(Plan plan) {
+            TreeMap<RegionId, List<String>> reasons = new TreeMap<>();
+            plan.shares()
+                    .keySet()
+                    .forEach(region -> reasons.put(region, plan.reasons().getOrDefault(region, List.of())));
+            return new Explained(plan, reasons);
+        }
+    }
+
+    private ResultJson() {}
+
+    /**
+     * An object for one replay, an array for several.
+     *
+     * @param resolvers where the curve of the resolvers comes from, if not from the scripts
+     */
+    public static String of(List<Replays.Result> results, Optional<String> resolvers) {
+        ArrayNode all = replays().valueToTree(results);
+        resolvers.ifPresent(source -> all.forEach(result -> ((ObjectNode) result).put("resolvers", source)));
+        return (all.size() == 1 ? all.get(0) : all).toPrettyString() + "\n";
+    }
+
+    public static ObjectNode of(ReplayRun.Score score) {
+        return replays().valueToTree(score);
+    }
+
+    private static ObjectMapper replays() {
+        return new RecordWriter()
+                .as(Double.class, ResultJson::rounded)
+                .fields(Replays.Result.class, "id variant policy score expect=expectations")
+                .fields(Expectations.Result.class, "line rule result=outcome detail")
+                .fields(
+                        ReplayRun.Score.class,
+                        "badUserMinutes relief90Minutes=relief dnsWrites falseMoves peakOriginLoadRatio"
+                                + " invariantBrokenMinutes")
+                .mapper();
+    }
+
+    private static BigDecimal rounded(double value) {
+        BigDecimal figure = BigDecimal.valueOf(value)
+                .setScale(DECIMALS, RoundingMode.HALF_UP)
+                .stripTrailingZeros();
+        return figure.scale() < 0 ? figure.setScale(0) : figure;
+    }
+
+    /** A past decision, with values and with the sentences for people. */
+    public static String of(DecisionSnapshot moment, Optional<String> variant) {
+        Optional<Decided> inForce = moment.inForce()
+                .map(cause -> new Decided(
+                        cause.at(),
+                        cause.decision(),
+                        cause.explanation(),
+                        cause.decision().verdicts()));
+        Decided now = new Decided(
+                moment.at(),
+                moment.now().decision(),
+                moment.explanation(),
+                moment.now().verdicts());
+        return new RecordWriter()
+                .fields(
+                        Moment.class,
+                        "id=snapshot.script.id variant at=snapshot.at defaultRegion=snapshot.defaultRegion inForce decision")
+                .fields(
+                        Decided.class,
+                        "at disposition=decision.disposition because=decision.because text=explanation.text"
+                                + " plan=decision.wanted rules=decision.rules verdicts")
+                .as(Plan.class, Explained::of)
+                .fields(Explained.class, "digest=plan.digest shares=plan.shares reasons")
+                .fields(RuleResult.class, "rule result=outcome numbers=reason lifts")
+                .fields(Verdict.class, "state since attribution reason votes")
+                .fields(Vote.class, "vantage network state reason")
+                .mapper()
+                .valueToTree(new Moment(moment, variant, inForce, now))
+                .toPrettyString();
+    }
+
+    public static String of(TrialReport report) {
+        JsonNode json = new RecordWriter()
+                .fields(
+                        TrialReport.class,
+                        "from to sparedMinutes=spared lostMinutes=lost names moves movesDuringInterventions=intervened"
+                                + " pages unknown")
+                .fields(
+                        TrialReport.Name.class,
+                        "name watchedSeconds=watched.toSeconds failingMinutes=onFailing"
+                                + " failingMinutesWithAutomation=onFailingPlanned")
+                .fields(
+                        TrialReport.Move.class,
+                        "at name move=kind before after why answers during back sparedMinutes=spared lostMinutes=lost")
+                .fields(TrialReport.Page.class, "at ended alert severity sentence names")
+                .mapper()
+                .valueToTree(report);
+        return json.toPrettyString() + "\n";
+    }
+
+    public static ArrayNode of(List<WhatIf.Row> rows) {
+        ArrayNode all = new RecordWriter()
+                .as(Duration.class, Duration::toSeconds)
+                .fields(
+                        WhatIf.Row.class,
+                        "name failure before=course.before atOnce=course.atOnce settled=course.settled"
+                                + " settledAfterSeconds=settledAfter restoredAfterSeconds=restoredAfter ruling=heldBy notes")
+                .fields(WhatIf.Failure.OfCdn.class, "kind:cdn cdn region")
+                .fields(WhatIf.Failure.OfOrigin.class, "kind:origin")
+                .fields(WhatIf.Failure.OfProvider.class, "kind:provider provider")
+                .fields(RuleResult.class, "result:hold rule reason lifts")
+                .mapper()
+                .valueToTree(rows);
+        all.forEach(row -> row.withObjectProperty("ruling").putIfAbsent("result", all.textNode("allow")));
+        return all;
+    }
+}

@@ -1,0 +1,49 @@
+package dev.trimtab.sim.render;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.trimtab.core.name.CdnId;
+import java.time.Instant;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class RecordWriterTest {
+    private record Step(Instant at) {}
+
+    private record Move(CdnId cdn, Optional<Step> first, Optional<Step> last) {}
+
+    private static final Move MOVE =
+            new Move(new CdnId("edge-a"), Optional.of(new Step(Instant.EPOCH)), Optional.empty());
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            kind:move cdn            | {"kind":"move","cdn":"edge-a"}
+            from?=first.at           | {"from":"1970-01-01T00:00:00Z"}
+            until=last.at last       | {"until":null,"last":null}
+            until?=last.at last? cdn | {"cdn":"edge-a"}
+            """)
+    void only_the_named_fields_are_written(String fields, String json) {
+        JsonNode written =
+                new RecordWriter().fields(Move.class, fields).mapper().valueToTree(MOVE);
+
+        assertThat(written).hasToString(json);
+    }
+
+    @Test
+    void a_renamed_component_fails_before_anything_is_written() {
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> new RecordWriter().fields(Move.class, "until=last.time"))
+                .withMessageEndingWith("Step has no method time for the field until");
+    }
+
+    @Test
+    void a_record_without_named_fields_is_not_written() {
+        assertThatThrownBy(() -> new RecordWriter().mapper().valueToTree(MOVE))
+                .hasMessageContaining("Move needs the names of its fields");
+    }
+}
