@@ -27,7 +27,7 @@ $(STAMP): $(SOURCES)
 # The JVM may take classes from an archive that is older than the jars, so the archives go first.
 $(RUNNABLE): $(SOURCES)
 	@rm -rf $(dir $(ARCHIVES))
-	@script/build package -DskipTests -Dtests.notCompiled=true -Dcyclonedx.skip=true -Derrorprone.args=-XepDisableAllChecks -pl dist -am
+	@script/build package -DskipTests -Dtests.notCompiled=true -Dcyclonedx.skip=true -Pno-analysis -pl dist -am
 	@rm -f */target/maven-status/maven-compiler-plugin/compile/default-compile/inputFiles.lst proof/*/target/maven-status/maven-compiler-plugin/compile/default-compile/inputFiles.lst
 	@touch $@
 
@@ -93,7 +93,7 @@ JOBS ?= 1
 WRITES ?=
 
 sim: ## simulate SEEDS seeds starting with FROM, JOBS in parallel; a single one prints its log
-	@$(MVN) -q -pl proof/decisions -am process-classes -Derrorprone.args=-XepDisableAllChecks
+	@$(MVN) -q -pl proof/decisions -am process-classes -Pno-analysis
 	@proof/decisions/java dev.trimtab.simulator.SimulatorMain $(FROM) $(SEEDS) $(JOBS) $(WRITES)
 
 CASES ?= 300
@@ -102,7 +102,7 @@ SHRINK ?=
 
 decisions: ## check CASES random cases from SEED against what users expect; CASE=n tells the story of one, SHRINK=rule makes it smaller
 	@# Without static analysis, because `make check` compiles everything again.
-	@$(MVN) -q -pl proof/decisions -am process-classes -Derrorprone.args=-XepDisableAllChecks
+	@$(MVN) -q -pl proof/decisions -am process-classes -Pno-analysis
 	@proof/decisions/java dev.trimtab.decisions.DecisionsMain $(if $(CASE),one $(CASE) $(SHRINK),many $(SEED) $(CASES))
 
 mutants: ## disable each decision in core and check that its test fails (minutes); ONLY="fall quorum" selects some
@@ -181,11 +181,11 @@ format: ## format all Java sources
 	@$(MVN) -q spotless:apply
 
 reference: ## write the generated reference pages, the configuration's schema, the command's list of API operations, and the chart's table
-	@$(MVN) -q test -pl helm -am -Dtest='PublishedTest,VariableTest,ApiPageTest,CommandPagesTest,AlertsPageTest,OperationTest,ValuesTableTest' -Dsurefire.failIfNoSpecifiedTests=false -Dtrimtab.golden=write -Derrorprone.args=-XepDisableAllChecks
+	@$(MVN) -q test -pl helm -am -Dtest='PublishedTest,VariableTest,ApiPageTest,CommandPagesTest,AlertsPageTest,OperationTest,ValuesTableTest' -Dsurefire.failIfNoSpecifiedTests=false -Dtrimtab.golden=write -Pno-analysis
 
 screenshots: ## take the pictures of the console for the documentation, in Chromium (5 minutes)
 	@script/install-test-servers chromium chromium-driver fonts-roboto-unhinted
-	@$(MVN) -q test -pl proof/e2e -am -Dtest=ConsoleIT -Dsurefire.failIfNoSpecifiedTests=false -Derrorprone.args=-XepDisableAllChecks
+	@$(MVN) -q test -pl proof/e2e -am -Dtest=ConsoleIT -Dsurefire.failIfNoSpecifiedTests=false -Pno-analysis
 	@for picture in outage-phone quiet-desktop name-desktop; do cp proof/e2e/target/screenshots/$$picture.png docs/images/console-$$picture.png; done
 
 sbom: ## create the bill of materials, target/trimtab-sbom.json

@@ -97,6 +97,8 @@
     <wiremock.version>3.13.2</wiremock.version>
 
     <errorprone.args>-XepExcludedPaths:.*/target/.* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true -Xep:MissingSummary:OFF -Xep:UnusedVariable:WARN -Xep:StringSplitter:OFF -Xep:JavaTimeDefaultTimeZone:ERROR -Xep:DefaultCharset:ERROR -Xep:FutureReturnValueIgnored:OFF -Xep:AddressSelection:OFF -Xep:BadImport:OFF</errorprone.args>
+    <analysis.main>-Xplugin:ErrorProne ${errorprone.args}</analysis.main>
+    <analysis.tests>${analysis.main} -Xep:NullAway:OFF</analysis.tests>
 
     <!-- `make sbom` sets an earlier phase, for which nothing is compiled. -->
     <sbom.phase>package</sbom.phase>
@@ -104,9 +106,12 @@
     <!-- `make demo` needs no tests. Unlike maven.test.skip it leaves the (empty) test jars, which other modules ask for. -->
     <tests.notCompiled>false</tests.notCompiled>
 
-    <!-- JVM arguments of the tests: quick compilation, which halves their CPU time; Hazelcast's reach into the JDK, Netty's
-         native code. -->
-    <test.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmx768m --add-modules java.se --add-exports java.base/jdk.internal.ref=ALL-UNNAMED --add-opens java.base/java.lang=ALL-UNNAMED --add-opens java.base/sun.nio.ch=ALL-UNNAMED --add-opens java.management/sun.management=ALL-UNNAMED --add-opens jdk.management/com.sun.management.internal=ALL-UNNAMED --enable-native-access=ALL-UNNAMED</test.jvm>
+    <!-- JVM arguments of the tests: quick compilation, which halves their CPU time; one round instead of 10 000 for the password of
+         the key stores that Vert.x holds in memory; Hazelcast's reach into the JDK, Netty's native code. -->
+    <test.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmx768m -Dkeystore.pkcs12.keyPbeIterationCount=1 --add-modules java.se --add-exports java.base/jdk.internal.ref=ALL-UNNAMED --add-opens java.base/java.lang=ALL-UNNAMED --add-opens java.base/sun.nio.ch=ALL-UNNAMED --add-opens java.management/sun.management=ALL-UNNAMED --add-opens jdk.management/com.sun.management.internal=ALL-UNNAMED --enable-native-access=ALL-UNNAMED</test.jvm>
+    <!-- For modules whose tests compute for minutes: full compilation, with little inlining, which would cost more than it saves.
+         They use one JVM, because a second one would compile the same code again. -->
+    <test.jvm.computing>-XX:MaxInlineLevel=4 -XX:FreqInlineSize=60 -XX:InlineSmallCode=800 -XX:+UseSerialGC -Xmx1g</test.jvm.computing>
   </properties>
 
   <dependencyManagement>
@@ -277,7 +282,7 @@
               <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
               <arg>-Xlint:all,-processing,-serial,-classfile,-options,-this-escape,-exports,-requires-automatic,-try</arg>
               <arg>-Werror</arg>
-              <arg>-Xplugin:ErrorProne ${errorprone.args}</arg>
+              <arg>${analysis.main}</arg>
             </compilerArgs>
             <!-- A test that dereferences what is not there fails by itself: NullAway judges main sources only. -->
             <annotationProcessorPaths>
@@ -295,7 +300,7 @@
                   <arg>--should-stop=ifError=FLOW</arg>
                   <arg>-Xlint:all,-processing,-serial,-classfile,-options,-this-escape,-exports,-requires-automatic,-try</arg>
                   <arg>-Werror</arg>
-                  <arg>-Xplugin:ErrorProne ${errorprone.args} -Xep:NullAway:OFF</arg>
+                  <arg>${analysis.tests}</arg>
                 </compilerArgs>
               </configuration>
             </execution>
@@ -404,4 +409,15 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- Compiles without Error Prone. With its checks merely disabled, each compilation would still load and run it. -->
+    <profile>
+      <id>no-analysis</id>
+      <properties>
+        <analysis.main>-proc:none</analysis.main>
+        <analysis.tests>-proc:none</analysis.tests>
+      </properties>
+    </profile>
+  </profiles>
 </project>

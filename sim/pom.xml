@@ -21,4 +21,13 @@
     <dependency><groupId>dev.trimtab</groupId><artifactId>trimtab-config</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
   </dependencies>
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration><argLine>${test.jvm.computing}</argLine><forkCount>1</forkCount></configuration>
+      </plugin>
+    </plugins>
+  </build>
 </project>

@@ -12,10 +12,6 @@
   <artifactId>trimtab-decisions</artifactId>
   <name>Trimtab: decisions</name>
   <description>Runs the control loop through random situations: compares DNS with what users expect, and simulates whole installations</description>
-  <properties>
-    <!-- With full compilation: the random cases compute for minutes. -->
-    <test.jvm>-XX:+UseSerialGC -Xmx1g</test.jvm>
-  </properties>
   <dependencies>
     <dependency><groupId>dev.trimtab</groupId><artifactId>trimtab-core</artifactId></dependency>
     <dependency><groupId>dev.trimtab</groupId><artifactId>trimtab-operations</artifactId></dependency>
@@ -27,6 +23,11 @@
   </dependencies>
   <build>
     <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration><argLine>${test.jvm.computing}</argLine><forkCount>1</forkCount></configuration>
+      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
