@@ -105,6 +105,8 @@ class StatusPageCommandIT {
     private String pushed(FakeBucket vendor, String place) throws Exception {
         ProcessBuilder command = new ProcessBuilder(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:TieredStopAtLevel=1",
+                "-XX:+UseSerialGC",
                 "-cp",
                 System.getProperty("surefire.test.class.path", System.getProperty("java.class.path")),
                 TrimtabCli.class.getName(),

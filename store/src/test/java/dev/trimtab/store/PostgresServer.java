@@ -69,6 +69,8 @@ public final class PostgresServer implements AutoCloseable {
                     unix_socket_directories = ''
                     max_connections = 60
                     shared_buffers = 16MB
+                    # Tests kill processes, never the machine.
+                    fsync = off
                     dynamic_shared_memory_type = posix
                     log_min_messages = warning
                     """.formatted(server.port),

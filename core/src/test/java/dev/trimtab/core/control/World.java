@@ -85,6 +85,9 @@ public final class World {
     /** So many changes an hour that the budget holds nothing. */
     private static final LimitsSpec LIMITS = new LimitsSpec(1_000, 120, 40);
 
+    private static final HostName HOST = new HostName("www.example.com");
+    private static final ProbeId HOME = new ProbeId("home");
+
     public static final Instant START = Instant.parse("2026-11-24T10:00:00Z");
 
     public static final PhaseDurations QUICK = new PhaseDurations(0, 0, 0, 0, 1_000);
@@ -421,7 +424,7 @@ public final class World {
     }
 
     private Observation probe(VantageId vantage, TargetId target) {
-        CheckId check = new CheckId(target, new HostName("www.example.com"), new ProbeId("home"), AddressFamily.V4);
+        CheckId check = new CheckId(target, HOST, HOME, AddressFamily.V4);
         Outcome everywhere = truthAt.getOrDefault(target, truth.getOrDefault(target.cdn(), new Outcome.Pass()));
         Outcome outcome = seenOnlyBy.getOrDefault(vantage + " " + target.cdn(), everywhere);
         TreeMap<TargetId, CheckTally> mine = tallies.computeIfAbsent(vantage, id -> new TreeMap<>());

@@ -50,6 +50,7 @@ public final class Scene {
     public static final SteeredName WWW = SteeredName.of("www.steer.example.com");
     public static final RegionId EU = new RegionId("eu");
     public static final int USUAL_MILLIS = 100;
+    private static final HostName HOST = new HostName("www.example.com");
 
     /** How a probe fails or slows down. */
     public record Fault(double ratio, FailureClass how, double slower) {
@@ -190,7 +191,7 @@ public final class Scene {
     private Observation probe(
             int number, Map<CheckId, CheckTally> own, CdnId cdn, ProbeSpec probe, AddressFamily over) {
         family = over;
-        CheckId check = new CheckId(new TargetId(WWW, cdn), new HostName("www.example.com"), probe.id(), over);
+        CheckId check = new CheckId(new TargetId(WWW, cdn), HOST, probe.id(), over);
         Fault fault = faults.at(number, cdn, probe.kind());
         CheckTally tally =
                 own.getOrDefault(check, CheckTally.EMPTY).next(result(check, fault, ProbeResult.Turn.INTERVAL));

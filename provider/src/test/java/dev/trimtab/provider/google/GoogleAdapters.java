@@ -40,9 +40,12 @@ final class GoogleAdapters {
 
     private GoogleAdapters() {}
 
+    /** A key with the length of Google's. The JDK's default is longer, and takes seconds to generate. */
     private static KeyPair pair() {
         try {
-            return KeyPairGenerator.getInstance("RSA").generateKeyPair();
+            KeyPairGenerator generator = KeyPairGenerator.getInstance("RSA");
+            generator.initialize(2048);
+            return generator.generateKeyPair();
         } catch (GeneralSecurityException impossible) {
             throw new IllegalStateException(impossible);
         }
