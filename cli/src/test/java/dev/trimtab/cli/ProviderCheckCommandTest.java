@@ -13,8 +13,11 @@ import java.nio.file.StandardCopyOption;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** The command line of the provider check. Module provider tests the checks themselves. */
+@Execution(ExecutionMode.CONCURRENT) // mostly waits for a resolver that never answers
 class ProviderCheckCommandTest {
     @TempDir
     Path directory;

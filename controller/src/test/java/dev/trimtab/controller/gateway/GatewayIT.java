@@ -49,12 +49,15 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /**
  * Requests to a gateway with a stolen certificate or without one. At worst, a thief can send false reports for that one
  * vantage.
  */
 @SuppressWarnings("NullAway.Init") // set before each test
+@Execution(ExecutionMode.CONCURRENT) // mostly waits for connections to be closed
 final class GatewayIT {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 

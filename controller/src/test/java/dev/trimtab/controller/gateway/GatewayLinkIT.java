@@ -46,9 +46,12 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** The link through a gateway with real TLS connections, and changes of certificates. */
 @SuppressWarnings("NullAway.Init") // set before each test
+@Execution(ExecutionMode.CONCURRENT) // mostly waits for connections and for changed files to be noticed
 final class GatewayLinkIT extends ClusterLinkContract<GatewayLink> {
 
     @TempDir

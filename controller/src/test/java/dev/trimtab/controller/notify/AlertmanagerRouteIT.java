@@ -21,8 +21,11 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Alerts in a real Alertmanager. */
+@Execution(ExecutionMode.CONCURRENT) // mostly waits for the next cycle of the notifier
 class AlertmanagerRouteIT {
     @TempDir
     Path folder;

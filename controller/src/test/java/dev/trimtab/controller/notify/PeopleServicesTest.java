@@ -23,8 +23,11 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Messages to PagerDuty, Slack and Microsoft Teams, in the format of their documentation, to a real HTTP server. */
+@Execution(ExecutionMode.CONCURRENT) // mostly waits for the next cycle of the notifier
 class PeopleServicesTest {
     private static final String HEADLINE = "No user of www.steer.example.com gets errors: west has failed since ";
     private static final String RUNBOOK = "https://trimtab.example.com/runbooks/failover";

@@ -28,8 +28,11 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Notifications to a real HTTP server that accepts them, refuses them or does not answer. */
+@Execution(ExecutionMode.CONCURRENT) // mostly waits for the next cycle of the notifier
 class WebhookRouteTest {
     private static final byte[] KEY = "an-example-key-of-32-bytes-long!".getBytes(StandardCharsets.US_ASCII);
     private static final byte[] NEXT_KEY = "the-key-that-takes-its-place-now".getBytes(StandardCharsets.US_ASCII);
