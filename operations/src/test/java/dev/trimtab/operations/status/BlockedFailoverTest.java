@@ -25,6 +25,8 @@ import dev.trimtab.core.spec.FailureClass;
 import dev.trimtab.core.spec.SafetyRuleSpec;
 import dev.trimtab.core.status.NameView;
 import dev.trimtab.fake.FakeDnsProvider;
+import dev.trimtab.operations.fake.MemoryDrills;
+import dev.trimtab.operations.round.ControllerRound;
 import dev.trimtab.operations.round.OperatedWorld;
 import java.time.Duration;
 import java.util.List;
@@ -34,6 +36,7 @@ import java.util.SortedMap;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Users who cannot leave a failing CDN: the message for each cause, and the cases without a message. */
@@ -358,17 +361,26 @@ class BlockedFailoverTest {
 
     @Test
     void five_percent_of_failing_probes_raise_no_alarm() {
+        assertThat(eventsInNoise(Duration.ofMinutes(5))).isNotEmpty().doesNotContain(Event.Type.FAILOVER_BLOCKED);
+    }
+
+    @Test
+    @Tag("decisions")
+    void five_percent_of_failing_probes_raise_no_alarm_in_an_hour() {
+        assertThat(eventsInNoise(Duration.ofHours(1))).isNotEmpty().doesNotContain(Event.Type.FAILOVER_BLOCKED);
+    }
+
+    private static List<Event.Type> eventsInNoise(Duration time) {
         Course course = new Course(new SplittableRandom(7));
         course.everyday = 0.05;
-        for (int second = 0; second < 3_600; second++) {
+        ControllerRound round =
+                new ControllerRound(course.lazy.loop, List::of, new MemoryDrills(), course.lazy.events::add);
+        for (long second = 0; second < time.toSeconds(); second++) {
             course.pass(Duration.ofSeconds(1));
             course.reportAll();
-            course.lazy.loop.runOnce(course.now);
+            round.run(course.now);
         }
-
-        assertThat(course.lazy.events).isNotEmpty();
-        assertThat(course.lazy.events.stream().filter(event -> event.type() == Event.Type.FAILOVER_BLOCKED))
-                .isEmpty();
+        return course.lazy.events.stream().map(Event::type).toList();
     }
 
     private List<BlockedFailover> seen(NameView view) {
