@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
@@ -143,6 +144,7 @@ class OfflineCommandsTest {
     }
 
     @Test
+    @Tag("decisions")
     void whatif_shows_that_a_rule_on_an_unknown_load_stops_returns_but_no_failover() throws Exception {
         Path file = Files.writeString(
                 directory.resolve("load.yaml"),

@@ -11,6 +11,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -153,6 +154,7 @@ class ReplayCommandTest {
     }
 
     @Test
+    @Tag("decisions")
     void backtest_compares_a_candidate_with_the_configuration() throws IOException {
         Path config = Path.of("..", "docs", "examples", "small.yaml");
         Path candidate = folder.resolve("candidate.yaml");

@@ -12,7 +12,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Users leave a failing target only for one that has passed a probe since the failure. */
 class ProvenDestinationTest {
@@ -24,32 +28,50 @@ class ProvenDestinationTest {
     private static final Duration SETTLES = Duration.ofSeconds(40);
 
     @Test
+    @Tag("decisions")
     void a_failure_of_both_edges_changes_nothing_at_any_time() {
-        for (int offset = 0; offset < OFFSETS; offset++) {
-            VirtualInstallation all = installation(3, offset);
-            all.reportsHeldUp = offset % 2 == 0;
-            Instant begins = all.now;
-            Instant ends = begins.plusSeconds(10);
-            all.world = (vantage, cdn, at) -> !at.isBefore(begins) && at.isBefore(ends);
-            all.run(Duration.ofSeconds(40));
-            assertThat(all.served).as("offset %s", offset).hasSize(1);
-        }
+        IntStream.range(0, OFFSETS).forEach(ProvenDestinationTest::bothEdgesFail);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 7, 14, 21, 28, 35})
+    void a_failure_of_both_edges_changes_nothing(int offset) {
+        bothEdgesFail(offset);
+    }
+
+    private static void bothEdgesFail(int offset) {
+        VirtualInstallation all = installation(3, offset);
+        all.reportsHeldUp = offset % 2 == 0;
+        Instant begins = all.now;
+        Instant ends = begins.plusSeconds(10);
+        all.world = (vantage, cdn, at) -> !at.isBefore(begins) && at.isBefore(ends);
+        all.run(Duration.ofSeconds(40));
+        assertThat(all.served).as("offset %s", offset).hasSize(1);
     }
 
     @Test
+    @Tag("decisions")
     void users_leave_a_failing_edge_as_soon_as_its_failure_is_confirmed() {
-        for (int offset = 0; offset < OFFSETS; offset++) {
-            VirtualInstallation all = installation(3, offset);
-            Instant begins = all.now;
-            all.world = (vantage, cdn, at) -> cdn.equals("edge-a") && !at.isBefore(begins);
-            all.run(Duration.ofSeconds(20));
-            assertThat(all.served).as("offset %s", offset).hasSize(2);
-            assertThat(all.served.getLast().shares()).isEqualTo(allTo(B));
-            Instant convicted = verdict(all, A).since();
-            assertThat(Duration.between(convicted, all.served.getLast().at()))
-                    .as("from the verdict to the move, offset %s", offset)
-                    .isLessThan(Duration.ofMillis(100));
-        }
+        IntStream.range(0, OFFSETS).forEach(ProvenDestinationTest::oneEdgeFails);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 7, 14, 21, 28, 35})
+    void users_leave_a_failing_edge_at_once(int offset) {
+        oneEdgeFails(offset);
+    }
+
+    private static void oneEdgeFails(int offset) {
+        VirtualInstallation all = installation(3, offset);
+        Instant begins = all.now;
+        all.world = (vantage, cdn, at) -> cdn.equals("edge-a") && !at.isBefore(begins);
+        all.run(Duration.ofSeconds(20));
+        assertThat(all.served).as("offset %s", offset).hasSize(2);
+        assertThat(all.served.getLast().shares()).isEqualTo(allTo(B));
+        Instant convicted = verdict(all, A).since();
+        assertThat(Duration.between(convicted, all.served.getLast().at()))
+                .as("from the verdict to the move, offset %s", offset)
+                .isLessThan(Duration.ofMillis(100));
     }
 
     @Test

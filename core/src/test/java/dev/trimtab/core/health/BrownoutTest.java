@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -168,11 +169,18 @@ class BrownoutTest {
     }
 
     @Test
+    @Tag("decisions")
     void thirty_days_with_two_errors_in_a_thousand_change_no_verdict() {
         assertThat(daysOfNoise(30, 0.002, 1)).isZero();
     }
 
     @Test
+    void three_days_with_one_error_in_a_hundred_change_no_verdict() {
+        assertThat(daysOfNoise(3, 0.01, 1)).isZero();
+    }
+
+    @Test
+    @Tag("decisions")
     void thirty_days_with_one_error_in_a_hundred_change_no_verdict() {
         assertThat(daysOfNoise(30, 0.01, 1)).isZero();
     }

@@ -31,8 +31,12 @@ class SimulationTest {
             4386L);
 
     @Test
-    void ten_seeds_violate_no_invariant() {
-        assertThat(withoutViolations(3)).hasSize(10);
+    void ten_seeds_violate_no_invariant_and_a_simulation_depends_only_on_its_seed() {
+        List<Simulation.Result> results = withoutViolations(3);
+
+        assertThat(results).hasSize(10).extracting(Simulation.Result::digest).doesNotHaveDuplicates();
+        Simulation.Result first = results.getFirst();
+        assertThat(new Simulation(first.seed()).run().digest()).isEqualTo(first.digest());
     }
 
     @Test
@@ -72,14 +76,6 @@ class SimulationTest {
                         .as("replay it with: make sim SEEDS=1 FROM=%d", result.seed())
                         .isEmpty());
         return results;
-    }
-
-    @Test
-    void a_simulation_depends_only_on_its_seed() {
-        String first = new Simulation(11).run().digest();
-
-        assertThat(new Simulation(11).run().digest()).isEqualTo(first);
-        assertThat(new Simulation(12).run().digest()).isNotEqualTo(first);
     }
 
     @Test

@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Faults of the service, and changes that others make to our load balancers. */
@@ -121,6 +122,7 @@ class LoadBalancerFaultsTest extends CloudflareTestCase<LoadBalancerProvider> {
     }
 
     @Test
+    @Tag("services")
     void a_thousand_names_fail_over_within_the_calls_of_one_window() throws Exception {
         List<SteeredName> names = IntStream.range(0, 1_000)
                 .mapToObj(i -> SteeredName.of("n" + i + "." + CloudflareAdapters.ZONE))
