@@ -32,18 +32,26 @@ class TestPartsTest {
         String script = Files.readString(project().resolve("script/run-tests"));
         String programs = programs();
         List<String> parts = words(script, "parts");
+        List<String> tags = words(script, "tags");
         Set<String> used = new TreeSet<>();
         List<String> faults = new ArrayList<>();
         for (Path file : Tidy.textFiles(project())) {
             if (file.toString().contains("/src/test/java/") && !file.equals(here())) {
                 String name = file.getFileName().toString().replace(".java", "");
-                faults.addAll(faults(name, Files.readString(file), parts, programs));
+                faults.addAll(faults(name, Files.readString(file), tags, programs));
                 TAG.matcher(Files.readString(file)).results().forEach(tag -> used.add(tag.group(2)));
             }
         }
 
         assertThat(faults).isEmpty();
-        assertThat(parts).as("parts that tests name").containsExactlyInAnyOrderElementsOf(used);
+        assertThat(tags)
+                .as("parts that tests name")
+                .containsExactlyInAnyOrderElementsOf(used)
+                .isSubsetOf(parts);
+        assertThat(parts)
+                .filteredOn(part -> !tags.contains(part))
+                .as("parts of scripts")
+                .allMatch(part -> script.contains("\n    " + part + ")\n"));
         assertThat(words(script, "rotation")).isSubsetOf(parts).doesNotHaveDuplicates();
         assertThat(Files.readString(project().resolve(".github/workflows/proof.yml")))
                 .contains("part: [quick, " + String.join(", ", parts) + "]");

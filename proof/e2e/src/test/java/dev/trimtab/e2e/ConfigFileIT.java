@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Edits, truncates and replaces the configuration file of a running controller. */
-@Tag("steering")
+@Tag("operators")
 class ConfigFileIT {
     @TempDir
     Path folder;

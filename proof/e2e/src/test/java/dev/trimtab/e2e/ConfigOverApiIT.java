@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Applies configurations through the API. They are active at once, and survive restarts without the configuration file. */
-@Tag("steering")
+@Tag("operators")
 class ConfigOverApiIT {
     private static final String ADMIN = "the-token-of-the-config-admin";
 

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Starts controllers with valid and invalid settings, and checks exit codes and messages. */
-@Tag("steering")
+@Tag("operators")
 class ControllerStartIT {
     private static final String GOOD = """
             apiVersion: trimtab.dev/v1

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Edges fail. An operator who reads only the first sentence of the status knows what users get, and runs the command that helps. */
-@Tag("steering")
+@Tag("operators")
 class FirstSentenceIT {
     @TempDir
     Path folder;

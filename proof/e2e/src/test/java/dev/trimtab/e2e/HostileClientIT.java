@@ -35,7 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
  * A malicious Hazelcast client that knows the cluster's name. The community edition cannot reject it. The controller may lose all
  * reports, and then writes nothing. It must keep answering DNS queries, keep running, and recover when the client is gone.
  */
-@Tag("steering")
+@Tag("operators")
 class HostileClientIT {
     private static final List<String> MAPS = List.of("reports", "assignments", "zones", "controllers");
 

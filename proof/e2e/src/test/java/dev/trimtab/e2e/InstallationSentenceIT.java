@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Something else than an edge is broken. The status says what it means for users. */
-@Tag("steering")
+@Tag("operators")
 class InstallationSentenceIT {
     @TempDir
     Path folder;

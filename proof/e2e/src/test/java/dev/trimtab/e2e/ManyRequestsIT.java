@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Sends random valid and invalid requests. {@code -Dtrimtab.seed=2} generates other ones. */
-@Tag("services")
+@Tag("operators")
 class ManyRequestsIT {
     private static final int REQUESTS = 20_000;
 

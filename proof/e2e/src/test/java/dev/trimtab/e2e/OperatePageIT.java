@@ -17,7 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Runs the commands of docs/operate.md and the requests of docs/examples/requests.sh while edge-a fails. */
-@Tag("steering")
+@Tag("operators")
 class OperatePageIT {
     private static final Pattern BLOCK = Pattern.compile("(?ms)^```sh\n(.*?)^```$");
     private static final String TOKEN = "a-token-of-the-night-shift";

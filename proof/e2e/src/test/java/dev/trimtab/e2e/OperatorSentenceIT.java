@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An edge fails while an operator's request or a mode keeps the users there. The first sentence says so, and how to lift it. */
-@Tag("steering")
+@Tag("operators")
 class OperatorSentenceIT {
     private static final String RESCUED = "No user of www.pdns.example gets errors: edge-a has failed";
 

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code trimtab try} with a real controller, a real agent, and HTTPS servers of a made-up site. */
-@Tag("services")
+@Tag("operators")
 class OwnSiteIT {
     private static final String HOST = "www.example.com";
     private static final Duration WAIT_MAX = Duration.ofMinutes(3);

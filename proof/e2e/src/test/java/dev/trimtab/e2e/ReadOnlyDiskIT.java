@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The disk of a single controller with the embedded DNS server becomes read-only. */
-@Tag("steering")
+@Tag("operators")
 class ReadOnlyDiskIT {
     @TempDir
     Path folder;

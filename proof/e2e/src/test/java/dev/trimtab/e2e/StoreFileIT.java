@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Deletes, truncates and backs up the store file of a running controller. Acknowledged interventions are never lost. */
-@Tag("steering")
+@Tag("operators")
 class StoreFileIT {
     private static final List<String> FILES = List.of("trimtab.db", "trimtab.db-wal", "trimtab.db-shm");
 
