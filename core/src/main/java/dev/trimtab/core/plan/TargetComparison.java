@@ -84,7 +84,7 @@ public final class TargetComparison {
     public static Optional<String> noneProven(
             Spec spec, NameSpec name, Verdict failing, SortedMap<CdnId, Verdict> verdicts, int heldBp) {
         CdnId cdn = failing.target().cdn();
-        // Sorry pages are not probed.
+        // Sorry pages have no verdict.
         List<Verdict> others = name.targets().stream()
                 .map(TargetSpec::cdn)
                 .filter(other -> !other.equals(cdn) && spec.cdn(other).kind() != CdnKind.STATIC)

@@ -53,7 +53,7 @@ public final class TargetRules {
 
     /**
      * Automation changes the share of a target only when a quorum of networks knows its health. Operators need no
-     * quorum. Sorry pages are not probed: they get what the planner leaves to them.
+     * quorum. Sorry pages have no verdict: they get what the planner leaves to them.
      */
     static final SafetyRule QUORUM = new SafetyRule(
             "quorum",
@@ -136,7 +136,7 @@ public final class TargetRules {
     }
 
     /**
-     * Whether every probed target of a name is known to fail in every region. Sorry pages are not probed and do not
+     * Whether every probed target of a name is known to fail in every region. Sorry pages have no verdict and do not
      * count.
      */
     public static boolean allTargetsFail(

@@ -27,7 +27,7 @@ import java.util.stream.Collectors;
  * operator's drain or pin does not wait for that.
  *
  * @param doubted CDNs that fail in the region, or that work in no region as far as known; their addresses are not added
- *     to the answers there. Sorry pages are not probed and do not count
+ *     to the answers there. Sorry pages have no verdict and do not count
  * @param failing CDNs that fail in the region according to a quorum; users must leave them
  */
 public record UnverifiedTargets(

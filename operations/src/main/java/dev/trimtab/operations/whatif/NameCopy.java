@@ -83,7 +83,7 @@ record NameCopy(Spec spec, NameSpec name, List<RegionId> regions, ShareDivision 
     }
 
     /**
-     * Verdicts on all targets. Sorry pages are not probed.
+     * Verdicts on all targets. Sorry pages have no verdict.
      *
      * @param health what becomes of the verdict that a target is healthy
      */

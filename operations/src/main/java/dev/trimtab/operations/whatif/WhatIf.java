@@ -271,7 +271,7 @@ public final class WhatIf {
         }
     }
 
-    /** Sorry pages are not probed, so their failure changes nothing. */
+    /** Sorry pages have no verdict, so their failure changes nothing. */
     private List<Failure> failures(NameSpec name, List<RegionId> regions) {
         List<Failure> failures = new ArrayList<>();
         for (TargetSpec target : name.targets()) {

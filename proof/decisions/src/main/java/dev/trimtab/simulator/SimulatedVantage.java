@@ -69,7 +69,7 @@ final class SimulatedVantage {
             for (TargetSpec target : name.targets()) {
                 CdnKind kind = spec.cdn(target.cdn()).kind();
                 if (kind == CdnKind.STATIC) {
-                    // Sorry pages are not probed.
+                    // Sorry pages have no verdict.
                     continue;
                 }
                 boolean origin = kind == CdnKind.ORIGIN;
