@@ -23,6 +23,8 @@ import java.util.TreeMap;
  * @param recordsRead whether the plan or the records at the providers are known. Nothing is planned before that, because
  *     a plan without this knowledge could undo a failover
  * @param inherited the newest generation of an earlier leader that the plan is based on
+ * @param waitingSince when the oldest of the plans was accepted that no provider may have taken yet. {@link Instant#EPOCH} if
+ *     that is unknown, as for a stored plan
  * @param health the newest verdicts
  * @param satisfiedSince since when the condition of each custom safety rule with a required time is true, by rule id
  * @param decision the newest decision; empty before the first one
@@ -33,6 +35,7 @@ public record NameState(
         PlanStore.Memory memory,
         boolean recordsRead,
         Generation inherited,
+        Instant waitingSince,
         NameHealth health,
         SortedMap<String, Instant> satisfiedSince,
         Optional<Decision> decision,
@@ -51,6 +54,7 @@ public record NameState(
                 memory,
                 memory.publication().isPresent(),
                 memory.generation(),
+                Instant.EPOCH,
                 NameHealth.NONE,
                 new TreeMap<>(),
                 Optional.empty(),
@@ -65,7 +69,9 @@ public record NameState(
 
     /** Continues from the state that a leader has stored. */
     NameState following(PlanStore.Memory stored) {
-        return with(stored, recordsRead || stored.publication().isPresent(), stored.generation());
+        boolean read = recordsRead || stored.publication().isPresent();
+        return new NameState(
+                stored, read, stored.generation(), Instant.EPOCH, health, satisfiedSince, decision, lastMove, keptFor);
     }
 
     /** Continues from the records at the providers, which may hold a plan of ours. */
@@ -82,12 +88,12 @@ public record NameState(
     }
 
     private NameState with(PlanStore.Memory next, boolean read, Generation basis) {
-        return new NameState(next, read, basis, health, satisfiedSince, decision, lastMove, keptFor);
+        return new NameState(next, read, basis, waitingSince, health, satisfiedSince, decision, lastMove, keptFor);
     }
 
     /** For a decision that does not wait for any provider. */
     public NameState satisfied(SortedMap<String, Instant> since) {
-        return new NameState(memory, true, inherited, health, since, decision, lastMove, keptFor);
+        return new NameState(memory, true, inherited, waitingSince, health, since, decision, lastMove, keptFor);
     }
 
     NameState with(PlanStore.Memory next) {
@@ -101,11 +107,20 @@ public record NameState(
     /** The next step plans from the beginning. */
     NameState unplanned() {
         return new NameState(
-                memory, recordsRead, inherited, health, satisfiedSince, decision, lastMove, Optional.empty());
+                memory,
+                recordsRead,
+                inherited,
+                waitingSince,
+                health,
+                satisfiedSince,
+                decision,
+                lastMove,
+                Optional.empty());
     }
 
     NameState with(NameHealth newest) {
-        return new NameState(memory, recordsRead, inherited, newest, satisfiedSince, decision, lastMove, keptFor);
+        return new NameState(
+                memory, recordsRead, inherited, waitingSince, newest, satisfiedSince, decision, lastMove, keptFor);
     }
 
     /** Corrects times that are later than {@code now}, because the clock was ahead when they were noted. */
@@ -117,6 +132,7 @@ public record NameState(
         }
         TreeMap<String, Instant> since = new TreeMap<>(satisfiedSince);
         since.replaceAll((rule, at) -> ClockSkewGuard.happened(at, now));
-        return new NameState(past, recordsRead, inherited, health, since, decision, lastMove, keptFor);
+        Instant waiting = ClockSkewGuard.happened(waitingSince, now);
+        return new NameState(past, recordsRead, inherited, waiting, health, since, decision, lastMove, keptFor);
     }
 }

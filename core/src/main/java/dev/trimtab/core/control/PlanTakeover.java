@@ -47,6 +47,15 @@ final class PlanTakeover {
                                 || status.generation().compareTo(plan) >= 0);
     }
 
+    /** Whether the published plan changes shares, and no provider is known to have taken it. */
+    static boolean waits(NameState state, StepInput input) {
+        return state.memory()
+                .publication()
+                .filter(plan -> !isWithdrawal(plan, state.memory().changes())
+                        && input.records().progress(plan.generation()).holding() == 0)
+                .isPresent();
+    }
+
     /** The state after a decision that writes nothing. */
     static NameState next(NameState state, StepInput input) {
         Generation own =
@@ -154,7 +163,8 @@ final class PlanTakeover {
                 .orElse(accepted.at());
         boolean withdrawn =
                 input.context().unwritableProviders().containsAll(input.name().providers())
-                        || new Undelivered(served, heldAt, accepted, since, memory.targetStates(), input).outdated();
+                        || new Undelivered(served, state.waitingSince(), accepted, since, memory.targetStates(), input)
+                                .outdated();
         if (!withdrawn || served.sameSharesAs(accepted.plan())) {
             return state;
         }
@@ -183,11 +193,16 @@ final class PlanTakeover {
     /**
      * All changes that wait for a write. Several plans may have been accepted, each on top of the one before.
      *
-     * @param heldAt when the provider accepted the served shares; after a restart, when they were read
-     * @param since when the first plan after that was accepted, or else the newest plan
+     * @param waitingSince see {@link NameState#waitingSince}
+     * @param since the first change of the hour after the served shares were written or read, or else the newest plan
      */
     private record Undelivered(
-            Plan served, Instant heldAt, Publication accepted, Instant since, TargetStates states, StepInput input) {
+            Plan served,
+            Instant waitingSince,
+            Publication accepted,
+            Instant since,
+            TargetStates states,
+            StepInput input) {
         /** Whether a target would gain users although it got worse, or lose them for a reason that has passed. */
         boolean outdated() {
             boolean urgent = accepted.move() == Move.ESCAPE || accepted.move() == Move.OPERATOR;
@@ -202,11 +217,11 @@ final class PlanTakeover {
 
         /**
          * Whether it has begun to fail, or has lost its verdict. What was wrong with it before, the planner or the operator
-         * has accepted. That does not count for plans that were made before the served shares were known.
+         * has accepted.
          */
         private boolean worsened(Verdict verdict) {
             return !verdict.state().usable()
-                    && (verdict.since().isAfter(since) || !since.isAfter(heldAt))
+                    && verdict.since().isAfter(waitingSince)
                     && !sorryPage(verdict.target().cdn());
         }
 

@@ -227,6 +227,7 @@ public final class Reconciler {
                 memory(candidate, outcome),
                 before.recordsRead(),
                 before.inherited(),
+                decision.writes() && !PlanTakeover.waits(before, input) ? input.now() : before.waitingSince(),
                 input.health(),
                 satisfied,
                 Optional.of(decision),

@@ -483,6 +483,29 @@ class UndeliveredPlanTest {
     }
 
     @Test
+    void after_a_restart_a_plan_on_top_of_a_lost_one_gives_no_more_users_to_a_cdn_that_has_died_between_them() {
+        world.provider.refuse(WWW, "busy");
+        world.interventions().put(new Intervention.Drain("d1", A, new TreeSet<>(), new TreeSet<>(), claim()));
+        world.run(Duration.ofSeconds(2));
+        world.restart();
+        world.run(Duration.ofSeconds(2));
+        world.provider.refuse(WWW, "");
+        world.provider.fail(new Fault.InDoubtLost());
+        world.trouble.after(Event.Type.WRITE_IN_DOUBT, () -> world.provider.condition(Condition.UNREACHABLE));
+        world.run(Duration.ofSeconds(10));
+        world.fail(B, FailureClass.STATUS);
+        world.run(Duration.ofSeconds(10));
+        assertThat(accepted().of(B)).isEqualTo(8_200);
+
+        world.provider.condition(Condition.WELL);
+        world.run(Duration.ofSeconds(35));
+
+        assertThat(world.provider.applied())
+                .extracting(set -> set.shares().of(B))
+                .containsExactly(5_000, 3_200);
+    }
+
+    @Test
     void after_a_restart_a_refused_failover_is_not_written_with_the_removal_of_another_cdn() {
         withThirdEdge();
         world.provider.condition(Condition.READ_ONLY);
