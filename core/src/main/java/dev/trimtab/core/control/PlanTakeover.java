@@ -251,9 +251,17 @@ final class PlanTakeover {
             return input.name().target(cdn).isPresent() && input.spec().cdn(cdn).kind() == CdnKind.STATIC;
         }
 
-        /** Whether a target gives up users here, and takes those of another region. */
+        /**
+         * Whether a target gives up users for the sake of others: it takes those of another region, or it works and the only
+         * waiting plan is a failover.
+         */
         private boolean makesRoom(Verdict verdict) {
-            return verdicts().anyMatch(other -> other.target().equals(verdict.target()) && gainedBp(other) > 0);
+            boolean inFailover = accepted.move() == Move.ESCAPE
+                    && accepted.at().equals(waitingSince)
+                    && verdict.state().usable()
+                    && !(states.of(verdict.region(), verdict.target().cdn()).state() instanceof TargetState.Eased);
+            return inFailover
+                    || verdicts().anyMatch(other -> other.target().equals(verdict.target()) && gainedBp(other) > 0);
         }
 
         private boolean pinned(RegionId region) {

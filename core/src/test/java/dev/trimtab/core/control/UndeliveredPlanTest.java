@@ -15,6 +15,7 @@ import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.ProviderId;
 import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.name.Shares;
+import dev.trimtab.core.observe.LoadSignals;
 import dev.trimtab.core.plan.Move;
 import dev.trimtab.core.records.Generation;
 import dev.trimtab.core.spec.Automation;
@@ -503,6 +504,22 @@ class UndeliveredPlanTest {
         assertThat(world.provider.applied())
                 .extracting(set -> set.shares().of(B))
                 .containsExactly(5_000, 3_200);
+    }
+
+    @Test
+    void a_failover_for_which_the_origin_makes_room_takes_one_plan_however_often_writes_fail() {
+        configure(name -> name.targets(List.of()).target(A, 50).target(B, 40).target(ORIGIN, 10));
+        world.run(Duration.ofSeconds(10));
+        assertThat(world.published().of(ORIGIN)).isEqualTo(1_000);
+        world.signals = new LoadSignals(1, new TreeMap<>(Map.of(A, 1.0, B, 0.85)));
+        long plans = plans();
+
+        world.fail(A, FailureClass.STATUS);
+        refusesWrites();
+
+        assertThat(world.published().of(A)).isZero();
+        assertThat(world.published().of(ORIGIN)).isLessThan(900);
+        assertThat(plans()).isEqualTo(plans + 1);
     }
 
     @Test
