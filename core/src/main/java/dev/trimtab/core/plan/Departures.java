@@ -288,12 +288,20 @@ final class Departures {
                                         && (ending
                                                 || TargetComparison.gains(verdict(cdn), verdict(other))
                                                 || TargetComparison.likelyGain(verdict(cdn), verdict(other))),
-                                // Otherwise the next step of a return would move many of them again.
-                                other -> situation.in(region, other) || returns.allowed(region, other));
+                                this::takesByWeight);
                         leave(all, cdn, heldBp(cdn) - most, to, "");
                     }
                 });
         return all;
+    }
+
+    /**
+     * Whether an edge is among the first to take users of one that fails partly. One whose users are returning is: otherwise the
+     * next step of its return would move many of them again. One that they left because it is slow is not: they would leave it
+     * again.
+     */
+    private boolean takesByWeight(CdnId cdn) {
+        return situation.in(region, cdn) || (situation.rested(region, cdn) && returns.allowed(region, cdn));
     }
 
     private void leave(List<Departure> all, CdnId cdn, int bp, List<List<CdnId>> ranked, String stays) {

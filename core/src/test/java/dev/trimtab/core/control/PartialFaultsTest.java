@@ -72,6 +72,24 @@ class PartialFaultsTest {
     }
 
     @Test
+    void a_slow_edge_gets_no_users_back_while_a_fast_one_can_take_them() {
+        World world = new World().withNames(name -> name.target(C, 50)).run(Duration.ofSeconds(30));
+        world.slow.put(A, Duration.ofMillis(300));
+        world.run(Duration.ofSeconds(40));
+        int reduced = world.published().of(A);
+        assertThat(reduced).isLessThan(2_000);
+        int writes = world.writes();
+
+        world.failsEvery.put(B, 3);
+        world.run(Duration.ofMinutes(4));
+
+        assertThat(world.published().of(B)).isLessThan(2_000);
+        assertThat(world.provider.applied().subList(writes, world.writes()))
+                .extracting(written -> written.shares().of(A))
+                .containsOnly(reduced);
+    }
+
+    @Test
     void users_leave_a_standby_that_fails_some_requests_for_another_standby() {
         CdnId second = new CdnId("edge-d");
         World world = new World()
