@@ -76,8 +76,10 @@ public final class TargetMemory {
                     : failed(standing, situation.verdict(region, cdn));
         }
         if (after < before && because(Why.RELIEF)) {
-            return standing.with(
-                    new TargetState.Eased(after, now, standing.relapses().holdDown(failback, now), Optional.empty()));
+            TargetState.Relapses relapses =
+                    allLeaveAgain(standing, cdn, after) ? standing.relapses().oneMore(now) : standing.relapses();
+            return standing.with(relapses)
+                    .with(new TargetState.Eased(after, now, relapses.holdDown(failback, now), Optional.empty()));
         }
         return switch (standing.state()) {
             case TargetState.In in -> standing;
@@ -89,6 +91,11 @@ public final class TargetMemory {
             case TargetState.Returning returning -> back(standing, returning, region, cdn, before, after);
             case TargetState.Drained drained -> standing;
         };
+    }
+
+    /** Whether a partial fault is a relapse. A CDN that fails only under load looks healthy as soon as it has no users. */
+    private boolean allLeaveAgain(StateWithRelapses standing, CdnId cdn, int after) {
+        return after == 0 && !situation.ending(cdn) && standing.relapses().justBack(failback, now);
     }
 
     private boolean because(Why why) {

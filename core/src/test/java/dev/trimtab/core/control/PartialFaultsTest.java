@@ -9,13 +9,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.trimtab.builder.CdnSpecBuilder;
 import dev.trimtab.builder.Specs;
 import dev.trimtab.core.name.CdnId;
+import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.observe.LoadSignals;
 import dev.trimtab.core.observe.Reading;
+import dev.trimtab.core.plan.TargetState;
 import dev.trimtab.core.records.Capabilities;
 import dev.trimtab.core.spec.FailureClass;
 import dev.trimtab.core.spec.Measure;
 import dev.trimtab.fake.FakeDnsProvider;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -90,6 +93,33 @@ class PartialFaultsTest {
     }
 
     @Test
+    void the_hold_down_doubles_when_all_users_leave_a_partial_fault_again_after_their_return() {
+        World world = withOneAnswer()
+                .withNames(name -> name.failback(Duration.ofSeconds(10), Duration.ofMinutes(30), Duration.ofSeconds(5)))
+                .run(Duration.ofSeconds(10));
+        world.failsEvery.put(A, 2);
+        runUntilAllAreOn(world, B);
+        assertThat(holdDown(world, A)).isEqualTo(Duration.ofSeconds(10));
+        world.failsEvery.remove(A);
+        runUntilAllAreOn(world, A);
+
+        world.failsEvery.put(A, 2);
+        runUntilAllAreOn(world, B);
+
+        assertThat(holdDown(world, A)).isEqualTo(Duration.ofSeconds(20));
+    }
+
+    @Test
+    void with_one_answer_users_stay_on_a_partial_fault_when_the_other_edge_is_too_small() {
+        World world = withOneAnswer().with(Specs.edge(B).maxShareBp(6_000)).run(Duration.ofSeconds(10));
+
+        world.failsEvery.put(A, 3);
+        world.run(Duration.ofMinutes(4));
+
+        assertThat(world.published().of(A)).isEqualTo(10_000);
+    }
+
+    @Test
     void users_leave_a_standby_that_fails_some_requests_for_another_standby() {
         CdnId second = new CdnId("edge-d");
         World world = new World()
@@ -146,6 +176,20 @@ class PartialFaultsTest {
         world.signals = LoadSignals.from(List.of(measured.build()), signal -> new Reading.Known(0));
         world.run(Duration.ofSeconds(30));
         assertThat(world.published().of(B)).isEqualTo(7_500);
+    }
+
+    private static void runUntilAllAreOn(World world, CdnId cdn) {
+        Instant latest = world.now.plus(Duration.ofMinutes(15));
+        while (world.published().of(cdn) < 10_000) {
+            assertThat(world.now).isBefore(latest);
+            world.run(Duration.ofSeconds(1));
+        }
+    }
+
+    private static Duration holdDown(World world, CdnId cdn) {
+        return ((TargetState.Eased)
+                        world.view().targetStates().of(RegionId.DEFAULT, cdn).state())
+                .holdDown();
     }
 
     private static World withOneAnswer() {
