@@ -49,8 +49,11 @@ public final class CapacityLimits {
     /** Shares are whole basis points, so a plan that fills a limit may exceed it by half of one. */
     private static final double ROUNDING_BP = 0.5;
 
-    /** Assumed for a dead CDN that reports less, unless its cache is configured. */
+    /** Assumed for a dead CDN that reports less, unless its cache is configured or working CDNs have less, too. */
     private static final double USUAL_HIT_RATIO = 0.9;
+
+    /** From this configured share on, the hit ratio of a working CDN shows what is usual for the name. */
+    private static final int TYPICAL_BP = 1_000;
 
     private final Spec spec;
     private final NameSpec name;
@@ -374,11 +377,33 @@ public final class CapacityLimits {
                             .allMatch(shares -> shares.of(cdn.id()) == 0);
             signals.hitRatioOf(cdn.id())
                     .filter(ratio -> !idle || cdn.cache().isEmpty())
-                    .map(ratio -> dead(region, cdn.id()) ? Math.max(ratio, usualHitRatio(cdn)) : ratio)
                     .or(() -> cdn.cache().map(cache -> hitRatio(cache, region, cdn.id(), targetStates, current, now)))
                     .ifPresent(ratio -> misses.put(cdn.id(), 1 - ratio));
         }
+        double typical = typicalMisses(region, misses, targetStates);
+        misses.replaceAll((cdn, part) ->
+                dead(region, cdn) && signals.hitRatioOf(cdn).isPresent()
+                        ? Math.min(part, Math.max(typical, 1 - usualHitRatio(spec.cdn(cdn))))
+                        : part);
         return misses;
+    }
+
+    /**
+     * The most misses among the working CDNs in use. A dead one is not assumed to have had fewer: a failover to these would then
+     * seem to load the origin more than before, and stop at its limit.
+     */
+    private double typicalMisses(RegionId region, SortedMap<CdnId, Double> misses, TargetStates targetStates) {
+        double most = 0;
+        for (TargetSpec target : name.targets()) {
+            CdnId cdn = target.cdn();
+            if (misses.containsKey(cdn)
+                    && !dead(region, cdn)
+                    && targetStates.of(region, cdn).state() instanceof TargetState.In
+                    && name.configuredBp(region, target) >= TYPICAL_BP) {
+                most = Math.max(most, misses.get(cdn));
+            }
+        }
+        return most;
     }
 
     /** The errors of a dead CDN lower its hit ratio, but they are no requests to the origin. */

@@ -34,4 +34,39 @@ class HitRatioOfFailedEdgesTest {
                     .isBetween(850, 900);
         }
     }
+
+    @Test
+    void all_users_leave_a_dead_edge_for_one_that_has_the_same_low_hit_ratio() {
+        for (double reported : List.of(0.8, 0.0)) {
+            World world = new World();
+            world.signals = new LoadSignals(1, new TreeMap<>(Map.of(A, 0.8, B, 0.8)));
+            world.run(Duration.ofSeconds(10));
+
+            world.fail(A, FailureClass.STATUS);
+            world.run(Duration.ofSeconds(1));
+            world.signals = new LoadSignals(1, new TreeMap<>(Map.of(A, reported, B, 0.8)));
+            world.run(Duration.ofSeconds(10));
+
+            // The origin has the same 20 % of misses as before the fault.
+            assertThat(world.published().of(B))
+                    .as("with a hit ratio of %s", reported)
+                    .isEqualTo(10_000);
+        }
+    }
+
+    @Test
+    void a_cold_edge_with_few_users_does_not_get_all_users_of_a_dead_one_at_once() {
+        World world = new World()
+                .withNames(name ->
+                        name.targets(List.of()).target(A, 99).target(B, 1).target(ORIGIN, 0));
+        world.signals = new LoadSignals(1, new TreeMap<>(Map.of(A, 0.95, B, 0.3)));
+        world.run(Duration.ofSeconds(10));
+
+        world.fail(A, FailureClass.STATUS);
+        world.run(Duration.ofSeconds(1));
+        world.signals = new LoadSignals(1, new TreeMap<>(Map.of(A, 0.0, B, 0.3)));
+        world.run(Duration.ofSeconds(10));
+
+        assertThat(world.published().of(B)).isBetween(1_000, 2_500);
+    }
 }
