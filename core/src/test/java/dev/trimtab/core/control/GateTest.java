@@ -199,6 +199,24 @@ class GateTest {
     }
 
     @Test
+    void a_gate_that_does_not_answer_a_new_leader_takes_no_users_from_the_origin() {
+        World world = gated();
+        bothEdges(world);
+        world.run(Duration.ofSeconds(25));
+        int writes = world.writes();
+
+        world.gate.behaves(Manner.BREAKS);
+        world.restart();
+        world.run(OriginGate.ANSWER_MAX.plusSeconds(30));
+
+        assertThat(world.published().of(ORIGIN)).isEqualTo(1_800);
+        assertThat(world.writes()).isEqualTo(writes);
+        world.repair(A);
+        world.run(Duration.ofSeconds(30));
+        assertThat(world.published().of(B)).as("users leave the dead edge").isZero();
+    }
+
+    @Test
     void a_gate_without_an_answer_is_asked_to_open_for_as_long_as_the_origin_has_users() {
         World world = closedToProbes();
         pinToOrigin(world);
