@@ -12,6 +12,8 @@ import dev.trimtab.core.spec.CdnSpec;
 import dev.trimtab.core.spec.FailureClass;
 import dev.trimtab.core.spec.Spec;
 import dev.trimtab.sim.world.DnsFollowers;
+import dev.trimtab.sim.world.Load;
+import dev.trimtab.sim.world.SimCache;
 import dev.trimtab.sim.world.SimZone;
 import java.time.Duration;
 import java.time.Instant;
@@ -25,7 +27,6 @@ import java.util.TreeMap;
 
 /**
  * The true state of the simulation: where each CDN fails, its load, its cache hit ratio, and the distribution of users.
- * Requests above a CDN's capacity fail; if the origin is overloaded, cache misses of all CDNs fail.
  */
 final class GroundTruth {
     static final Duration TICK = Duration.ofSeconds(10);
@@ -37,9 +38,6 @@ final class GroundTruth {
     private static final double BAD = 0.01;
 
     private static final double SLOW = 1.4;
-    private static final Duration WARMING = Duration.ofMinutes(10);
-    private static final Duration COOLS_AFTER = Duration.ofMinutes(30);
-    private static final double IN_USE = 0.01;
 
     private final Spec spec;
     private final double day;
@@ -50,7 +48,7 @@ final class GroundTruth {
     private final Map<CdnId, Double> overload = new TreeMap<>();
     private final Map<CdnId, Instant> lastBad = new TreeMap<>();
     private final TreeMap<CdnId, Double> hit = new TreeMap<>();
-    private final Map<CdnId, Instant> lastUsed = new TreeMap<>();
+    private final Map<CdnId, SimCache> caches = new TreeMap<>();
     private double demand = 1;
     private double badUserMinutes;
 
@@ -93,7 +91,6 @@ final class GroundTruth {
         this.users = parts.isEmpty() ? new TreeMap<>(Map.of(RegionId.DEFAULT, 1.0)) : parts;
         for (CdnSpec cdn : spec.cdns().values()) {
             cdn.cache().ifPresent(cache -> hit.put(cdn.id(), cache.warm()));
-            lastUsed.put(cdn.id(), SimClock.START);
         }
     }
 
@@ -171,8 +168,7 @@ final class GroundTruth {
             // A name has users from its first answer on.
             zones.forEach(zone -> zone.served(name).ifPresent(set -> serve(new Served(name, zone), set, load, now)));
         }
-        caches(load, now);
-        overload(load);
+        carry(load);
         for (CdnId cdn : spec.cdns().keySet()) {
             for (RegionId region : users.keySet()) {
                 if (fail(cdn, region, now) > BAD || latency(cdn, region, now) > SLOW) {
@@ -205,43 +201,23 @@ final class GroundTruth {
         }
     }
 
-    private void caches(SortedMap<CdnId, Double> load, Instant now) {
+    /** Warms or cools the caches, and finds out which requests fail because of the load. */
+    private void carry(SortedMap<CdnId, Double> requests) {
+        Load<CdnId> load = new Load<>();
         for (CdnSpec cdn : spec.cdns().values()) {
-            cdn.cache().ifPresent(cache -> {
-                double ratio = hit.getOrDefault(cdn.id(), cache.warm());
-                if (load.getOrDefault(cdn.id(), 0.0) >= IN_USE) {
-                    lastUsed.put(cdn.id(), now);
-                    double step = 1 - Math.exp(-(double) TICK.toMillis() / WARMING.toMillis());
-                    hit.put(cdn.id(), ratio + (cache.warm() - ratio) * step);
-                } else if (now.isAfter(lastUsed.getOrDefault(cdn.id(), now).plus(COOLS_AFTER))) {
-                    hit.put(cdn.id(), cache.cold());
-                }
+            double own = requests.getOrDefault(cdn.id(), 0.0);
+            cdn.cache().ifPresent(ratios -> {
+                SimCache cache = caches.computeIfAbsent(cdn.id(), first -> SimCache.warm(ratios.warm()));
+                cache.pass(TICK, own, ratios.warm(), ratios.cold());
+                hit.put(cdn.id(), cache.hitRatio());
             });
-        }
-    }
-
-    private void overload(SortedMap<CdnId, Double> load) {
-        double originLoad = 0;
-        for (CdnSpec cdn : spec.cdns().values()) {
-            double own = load.getOrDefault(cdn.id(), 0.0);
-            originLoad += cdn.kind() == CdnKind.ORIGIN ? own : own * (1 - hit.getOrDefault(cdn.id(), 1.0));
-            if (cdn.kind() != CdnKind.ORIGIN) {
-                overload.put(cdn.id(), excess(own, SimulatedInstallation.capacity(cdn)));
+            if (cdn.kind() == CdnKind.ORIGIN) {
+                load.addOrigin(cdn.id(), own, SimulatedInstallation.capacity(cdn));
+            } else {
+                load.addCdn(cdn.id(), own, SimulatedInstallation.capacity(cdn), hit.getOrDefault(cdn.id(), 1.0));
             }
         }
-        double cap = SimulatedInstallation.capacity(spec.cdn(SimulatedInstallation.ORIGIN));
-        double over = excess(originLoad, cap);
-        overload.put(SimulatedInstallation.ORIGIN, over);
-        for (CdnSpec cdn : spec.cdns().values()) {
-            if (cdn.kind() != CdnKind.ORIGIN && over > 0) {
-                double misses = 1 - hit.getOrDefault(cdn.id(), 1.0);
-                overload.merge(cdn.id(), over * misses, (a, b) -> 1 - (1 - a) * (1 - b));
-            }
-        }
-    }
-
-    private static double excess(double load, double cap) {
-        return load <= cap ? 0 : 1 - cap / load;
+        spec.cdns().keySet().forEach(cdn -> overload.put(cdn, 1 - load.served(cdn)));
     }
 
     /** Names with users. */

@@ -1,12 +1,14 @@
 package dev.trimtab.sim.replay;
 
 import dev.trimtab.core.spec.ProbeKind;
+import dev.trimtab.sim.world.SimCache;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -14,30 +16,16 @@ import java.util.TreeMap;
 
 /** Simulates the environment of a script: agents, users, caches and loads. */
 public final class ReplayWorld {
-    private static final double SECONDS_UNUSED = Duration.ofMinutes(30).toSeconds();
-    private static final double IN_USE_PERCENT = 1;
-    private static final double WARMING_SECONDS = Duration.ofMinutes(10).toSeconds();
-
     private final Script script;
     private final Set<String> blindTo;
     private final Set<String> asked = new HashSet<>();
     private final DeterministicSampling sampling = new DeterministicSampling();
     private final Agents agents;
     private final ScriptConditions cells;
-    private final TreeMap<String, Cache> caches = new TreeMap<>();
+    private final TreeMap<String, SimCache> caches = new TreeMap<>();
     private final Map<String, Double> ratios = new HashMap<>();
     private Duration ratiosAt = Duration.ofSeconds(-1);
     private final Map<Optional<String>, Map<String, Map<String, Map<String, Slot>>>> slots = new HashMap<>();
-
-    private static final class Cache {
-        double hit;
-        double unusedFor;
-
-        Cache(double hit, double unusedFor) {
-            this.hit = hit;
-            this.unusedFor = unusedFor;
-        }
-    }
 
     /** @param blindTo kinds of probes that return nothing */
     public ReplayWorld(Script script, Set<String> blindTo) {
@@ -46,9 +34,7 @@ public final class ReplayWorld {
         this.agents = new Agents(script, sampling);
         this.cells = new ScriptConditions(script);
         for (Script.Target target : script.targets()) {
-            caches.put(
-                    target.id(),
-                    target.weight() > 0 ? new Cache(target.hit(), 0) : new Cache(target.cold(), SECONDS_UNUSED));
+            caches.put(target.id(), target.weight() > 0 ? SimCache.warm(target.hit()) : SimCache.cold(target.cold()));
         }
     }
 
@@ -64,7 +50,7 @@ public final class ReplayWorld {
     /** The state before the script: all probes pass with normal latencies. */
     public ScriptStep calm() {
         TreeMap<String, Double> hit = new TreeMap<>();
-        caches.forEach((target, cache) -> hit.put(target, cache.hit));
+        caches.forEach((target, cache) -> hit.put(target, cache.hitRatio()));
         return new ScriptStep(
                 -1,
                 Duration.ZERO,
@@ -95,7 +81,7 @@ public final class ReplayWorld {
                     !word("agent_control", Optional.of(agent), at, number).equals(Optional.of("bad")));
         }
         TreeMap<String, Double> hit = new TreeMap<>();
-        caches.forEach((target, cache) -> hit.put(target, cache.hit));
+        caches.forEach((target, cache) -> hit.put(target, cache.hitRatio()));
         Duration before = at.minus(script.step());
         List<Script.Line> injects = script.events().stream()
                 .filter(line -> line.inject().isPresent()
@@ -289,28 +275,19 @@ public final class ReplayWorld {
 
     /** Updates the caches after a step with these average shares. */
     void live(SortedMap<String, Double> meanShares, Duration at) {
-        double seconds = script.step().toMillis() / 1000.0;
         for (Script.Target target : script.targets()) {
-            Cache cache = caches.computeIfAbsent(target.id(), id -> new Cache(target.cold(), SECONDS_UNUSED));
-            double goal = cells.set(target.id(), "hit", at).orElse(target.hit());
-            if (meanShares.getOrDefault(target.id(), 0.0) < IN_USE_PERCENT) {
-                cache.unusedFor += seconds;
-                if (cache.unusedFor >= SECONDS_UNUSED) {
-                    cache.hit = Math.min(
-                            cache.hit, cells.set(target.id(), "cold", at).orElse(target.cold()));
-                }
-            } else {
-                cache.unusedFor = 0;
-                cache.hit = goal < cache.hit
-                        ? goal
-                        : cache.hit + (goal - cache.hit) * (1 - Math.exp(-seconds / WARMING_SECONDS));
-            }
+            Objects.requireNonNull(caches.get(target.id()))
+                    .pass(
+                            script.step(),
+                            meanShares.getOrDefault(target.id(), 0.0) / 100,
+                            cells.set(target.id(), "hit", at).orElse(target.hit()),
+                            cells.set(target.id(), "cold", at).orElse(target.cold()));
         }
     }
 
     double hit(String target) {
-        Cache cache = caches.get(target);
-        return cache == null ? 0 : cache.hit;
+        SimCache cache = caches.get(target);
+        return cache == null ? 0 : cache.hitRatio();
     }
 
     List<String> targets() {

@@ -1,6 +1,7 @@
 package dev.trimtab.sim.replay;
 
 import dev.trimtab.sim.world.DnsFollowers;
+import dev.trimtab.sim.world.Load;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +18,7 @@ final class Users {
     private final ReplayWorld world;
     private final Duration at;
     private final double[][] exposure;
+    private final Load<String> load = new Load<>();
     private final TreeMap<String, Double> loads = new TreeMap<>();
     private final TreeMap<String, Double> caps = new TreeMap<>();
     private final double demand;
@@ -46,62 +48,40 @@ final class Users {
                 .toArray(double[][]::new);
     }
 
+    /** Regional limits are only checked by expectations, and cause no failures. */
     private void load() {
         for (int place = 0; place < script.targets().size(); place++) {
             Script.Target target = script.targets().get(place);
-            double mean = 0;
+            double requests = 0;
             int row = 0;
             for (Map.Entry<String, Double> region : script.regions().entrySet()) {
                 double part = region.getValue() * demand * exposure[row++][place];
-                mean += part;
+                requests += part;
                 if (target.capRegion().containsKey(region.getKey())) {
                     String key = target.id() + "@" + region.getKey();
                     loads.put(key, part);
                     caps.put(key, target.capRegion().getOrDefault(region.getKey(), 1.0));
                 }
             }
-            loads.merge(target.id(), mean, Double::sum);
-            caps.put(target.id(), world.cap(target.id(), at));
-        }
-        for (Script.Target origin : script.targets()) {
-            if (origin.part() == Script.Part.ORIGIN) {
-                double misses = 0;
-                for (Script.Target cdn : script.targets()) {
-                    misses += cdn.part() == Script.Part.ORIGIN
-                            ? 0
-                            : loads.getOrDefault(cdn.id(), 0.0) * (1 - world.hit(cdn.id()));
-                }
-                loads.merge(origin.id(), misses, Double::sum);
+            double cap = world.cap(target.id(), at);
+            caps.put(target.id(), cap);
+            if (target.part() == Script.Part.ORIGIN) {
+                load.addOrigin(target.id(), requests, cap);
+            } else {
+                load.addCdn(target.id(), requests, cap, world.hit(target.id()));
             }
         }
-    }
-
-    /**
-     * The ratio of requests above the capacity. Regional limits are only checked by expectations and cause no failures.
-     */
-    private double excess(String key) {
-        double load = loads.getOrDefault(key, 0.0);
-        double cap = caps.getOrDefault(key, Double.MAX_VALUE);
-        return load > cap ? 1 - cap / load : 0;
+        script.targets().forEach(target -> loads.put(target.id(), load.requests(target.id())));
     }
 
     /** The ratio of all users' requests that fails. */
     double error() {
-        double originExcess = script.targets().stream()
-                .filter(target -> target.part() == Script.Part.ORIGIN)
-                .mapToDouble(target -> excess(target.id()))
-                .max()
-                .orElse(0);
         double error = 0;
         int row = 0;
         for (Map.Entry<String, Double> region : script.regions().entrySet()) {
             for (int place = 0; place < script.targets().size(); place++) {
-                Script.Target target = script.targets().get(place);
-                double fine = 1 - world.userFail(target.id(), region.getKey(), at);
-                fine *= 1 - excess(target.id());
-                if (target.part() != Script.Part.ORIGIN) {
-                    fine *= 1 - originExcess * (1 - world.hit(target.id()));
-                }
+                String target = script.targets().get(place).id();
+                double fine = (1 - world.userFail(target, region.getKey(), at)) * load.served(target);
                 error += region.getValue() * exposure[row][place] * (1 - fine);
             }
             row++;
