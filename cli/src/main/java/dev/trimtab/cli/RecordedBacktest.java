@@ -1,10 +1,6 @@
 package dev.trimtab.cli;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.core.name.ProviderId;
-import dev.trimtab.core.name.Shares;
 import dev.trimtab.core.name.SteeredName;
 import dev.trimtab.core.records.Capabilities;
 import dev.trimtab.core.spec.Spec;
@@ -15,11 +11,10 @@ import dev.trimtab.sim.recording.BacktestResult;
 import dev.trimtab.sim.recording.DamagedException;
 import dev.trimtab.sim.recording.RecordingEntry;
 import dev.trimtab.sim.recording.RecordingReader;
+import dev.trimtab.sim.render.ResultJson;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;
-import java.math.BigDecimal;
-import java.math.RoundingMode;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -36,8 +31,6 @@ import java.util.stream.Collectors;
 
 /** Replays recorded reports with one or two configurations and compares the results. */
 final class RecordedBacktest {
-    private static final ObjectMapper JSON = new ObjectMapper();
-
     /** Limit of printed lines per list. JSON output contains all. */
     private static final int LINES_MAX = 50;
 
@@ -78,7 +71,7 @@ final class RecordedBacktest {
         }
         Backtest.Result result = backtest.result();
         if (json) {
-            out.println(json(result, reports).toPrettyString());
+            out.println(ResultJson.of(result, reports));
         } else {
             print(result, reports, files.size());
         }
@@ -147,9 +140,8 @@ final class RecordedBacktest {
     }
 
     private static String falseMoves(BacktestResult replay) {
-        long undecidable = replay.moves(BacktestResult.Right.UNDECIDABLE);
-        return replay.moves(BacktestResult.Right.FALSE)
-                + (undecidable == 0 ? "" : " (" + undecidable + " undecidable)");
+        long undecidable = replay.undecidableMoves();
+        return replay.falseMoves() + (undecidable == 0 ? "" : " (" + undecidable + " undecidable)");
     }
 
     private void moves(String word, BacktestResult replay) {
@@ -191,77 +183,5 @@ final class RecordedBacktest {
         if (lines.size() > LINES_MAX) {
             out.println("  and " + (lines.size() - LINES_MAX) + " more (-o json has all)");
         }
-    }
-
-    private static ObjectNode json(Backtest.Result result, long reports) {
-        ObjectNode root = JSON.createObjectNode();
-        root.put("from", result.from().map(Object::toString).orElse(null));
-        root.put("to", result.to().toString());
-        root.put("reports", reports);
-        result.published().ifPresent(really -> {
-            ObjectNode node = root.putObject("recorded");
-            node.set("moves", moves(really));
-            node.put("failedLookMinutes", rounded(really.failedLookMinutes()));
-        });
-        ObjectNode replays = root.putObject("configurations");
-        result.replays().forEach((word, replay) -> {
-            ObjectNode node = replays.putObject(word);
-            node.put("verdictChanges", replay.verdicts().size());
-            node.put("dnsWrites", replay.writes());
-            node.put("falseMoves", replay.moves(BacktestResult.Right.FALSE));
-            node.put("undecidableMoves", replay.moves(BacktestResult.Right.UNDECIDABLE));
-            node.put("unhealthyShareMinutes", rounded(replay.unhealthyShareMinutes()));
-            node.put("failedLookMinutes", rounded(replay.failedLookMinutes()));
-            node.set("moves", moves(replay));
-            node.set("verdicts", events(replay.verdicts()));
-            node.set("held", events(replay.held()));
-            node.set("alarms", events(replay.alarms()));
-        });
-        ArrayNode notes = root.putArray("notes");
-        result.notes().forEach(notes::add);
-        return root;
-    }
-
-    private static ArrayNode moves(BacktestResult replay) {
-        ArrayNode list = JSON.createArrayNode();
-        replay.moves().forEach(move -> {
-            ObjectNode node = list.addObject()
-                    .put("at", move.at().toString())
-                    .put("name", move.name().value())
-                    .put(
-                            "move",
-                            move.move()
-                                    .map(it -> it.name().toLowerCase(Locale.ROOT))
-                                    .orElse(null))
-                    .put("because", move.because())
-                    .put("right", move.right().name().toLowerCase(Locale.ROOT).replace('_', '-'));
-            ObjectNode regions = node.putObject("regions");
-            move.changes().forEach(change -> {
-                ObjectNode region = regions.putObject(change.region().value());
-                region.set("before", shares(change.before()));
-                region.set("after", shares(change.after()));
-            });
-        });
-        return list;
-    }
-
-    private static ObjectNode shares(Shares shares) {
-        ObjectNode node = JSON.createObjectNode();
-        shares.bp().forEach((cdn, bp) -> node.put(cdn.value(), bp));
-        return node;
-    }
-
-    private static ArrayNode events(List<BacktestResult.ReportedEvent> events) {
-        ArrayNode list = JSON.createArrayNode();
-        events.forEach(line -> list.addObject()
-                .put("at", line.at().toString())
-                .put("name", line.name().map(SteeredName::value).orElse(null))
-                .put("type", line.type())
-                .put("sentence", line.sentence()));
-        return list;
-    }
-
-    private static BigDecimal rounded(double value) {
-        return BigDecimal.valueOf(value).setScale(3, RoundingMode.HALF_UP);
     }
 }

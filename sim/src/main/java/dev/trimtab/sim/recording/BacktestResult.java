@@ -57,7 +57,15 @@ public record BacktestResult(
         alarms = List.copyOf(alarms);
     }
 
-    public long moves(Right right) {
+    public long falseMoves() {
+        return count(Right.FALSE);
+    }
+
+    public long undecidableMoves() {
+        return count(Right.UNDECIDABLE);
+    }
+
+    private long count(Right right) {
         return moves.stream().filter(move -> move.right() == right).count();
     }
 }

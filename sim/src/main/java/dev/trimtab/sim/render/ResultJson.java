@@ -14,6 +14,8 @@ import dev.trimtab.core.safety.RuleResult;
 import dev.trimtab.operations.status.Explanation;
 import dev.trimtab.operations.whatif.WhatIf;
 import dev.trimtab.sim.engine.DecisionSnapshot;
+import dev.trimtab.sim.recording.Backtest;
+import dev.trimtab.sim.recording.BacktestResult;
 import dev.trimtab.sim.replay.Expectations;
 import dev.trimtab.sim.replay.ReplayRun;
 import dev.trimtab.sim.replay.Replays;
@@ -27,7 +29,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** The results of replays, trials and what-if as JSON. */
+/** The results of replays, backtests, trials and what-if as JSON. */
 public final class ResultJson {
     /** Decimals of a score; more would only show rounding errors. */
     private static final int DECIMALS = 3;
@@ -49,6 +51,18 @@ public final class ResultJson {
                     .keySet()
                     .forEach(region -> reasons.put(region, plan.reasons().getOrDefault(region, List.of())));
             return new Explained(plan, reasons);
+        }
+    }
+
+    private record Backtested(Backtest.Result result, long reports, Optional<Recorded> recorded) {}
+
+    private record Recorded(BacktestResult result) {}
+
+    private record Moved(BacktestResult.Moved moved, SortedMap<RegionId, BacktestResult.Change> regions) {
+        static Moved of(BacktestResult.Moved moved) {
+            TreeMap<RegionId, BacktestResult.Change> regions = new TreeMap<>();
+            moved.changes().forEach(change -> regions.put(change.region(), change));
+            return new Moved(moved, regions);
         }
     }
 
@@ -116,6 +130,29 @@ public final class ResultJson {
                 .fields(Vote.class, "vantage network state reason")
                 .mapper()
                 .valueToTree(new Moment(moment, variant, inForce, now))
+                .toPrettyString();
+    }
+
+    /** @param reports how many the recordings contain */
+    public static String of(Backtest.Result result, long reports) {
+        return new RecordWriter()
+                .as(Double.class, value -> BigDecimal.valueOf(value).setScale(DECIMALS, RoundingMode.HALF_UP))
+                .fields(
+                        Backtested.class,
+                        "from=result.from to=result.to reports recorded? configurations=result.replays notes=result.notes")
+                .fields(Recorded.class, "moves=result.moves failedLookMinutes=result.failedLookMinutes")
+                .fields(
+                        BacktestResult.class,
+                        "verdictChanges=verdicts.size dnsWrites=writes falseMoves undecidableMoves"
+                                + " unhealthyShareMinutes failedLookMinutes moves verdicts held alarms")
+                .as(BacktestResult.Moved.class, Moved::of)
+                .fields(
+                        Moved.class,
+                        "at=moved.at name=moved.name move=moved.move because=moved.because right=moved.right regions")
+                .fields(BacktestResult.Change.class, "before after")
+                .fields(BacktestResult.ReportedEvent.class, "at name type sentence")
+                .mapper()
+                .valueToTree(new Backtested(result, reports, result.published().map(Recorded::new)))
                 .toPrettyString();
     }
 

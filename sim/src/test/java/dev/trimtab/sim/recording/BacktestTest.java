@@ -48,7 +48,7 @@ final class BacktestTest {
         assertThat(Duration.between(Tape.at(120), escape.at())).isBetween(Duration.ofSeconds(1), Duration.ofSeconds(4));
         assertThat(slow.moves().get(0).at()).isAfter(escape.at());
         assertThat(quick.writes()).isEqualTo(1);
-        assertThat(quick.moves(BacktestResult.Right.FALSE)).isZero();
+        assertThat(quick.falseMoves()).isZero();
         assertThat(quick.verdicts())
                 .anySatisfy(entry -> assertThat(entry.sentence()).contains("UNHEALTHY"));
 
