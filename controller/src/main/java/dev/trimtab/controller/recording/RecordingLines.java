@@ -1,5 +1,10 @@
 package dev.trimtab.controller.recording;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.trimtab.core.health.VantageEjection;
+import dev.trimtab.core.name.RegionId;
+import dev.trimtab.core.name.Shares;
 import dev.trimtab.core.name.SteeredName;
 import dev.trimtab.core.name.VantageId;
 import dev.trimtab.core.observe.CheckId;
@@ -11,17 +16,17 @@ import dev.trimtab.core.status.NameView;
 import dev.trimtab.core.status.RoundView;
 import dev.trimtab.link.message.Assignment;
 import dev.trimtab.link.message.ReportCodec;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
+import dev.trimtab.sim.recording.RecordingReader;
+import dev.trimtab.sim.render.RecordWriter;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
@@ -51,15 +56,25 @@ import java.util.TreeMap;
  * other error, such as a wrong checksum, means that the file is damaged.
  */
 public final class RecordingLines {
-    public static final String FORMAT = "trimtab-recording";
-    public static final int VERSION = 1;
+    private static final ObjectMapper JSON = new RecordWriter()
+            .fields(VantageSpec.class, "vantage=id network=network.asn region")
+            .fields(VantageEjection.class, "why since reason")
+            .as(
+                    CheckId.class,
+                    check -> List.of(
+                            check.target().name(),
+                            check.target().cdn(),
+                            check.host(),
+                            check.probe(),
+                            check.family().name()))
+            .mapper();
 
     /** The names to record; empty for all names. */
     private final Set<SteeredName> names;
 
     private final Map<String, Listing> listings = new HashMap<>();
     private final Map<SteeredName, Plan> published = new TreeMap<>();
-    private String lastState = "";
+    private ObjectNode lastState = JSON.createObjectNode();
 
     /** A list of checks with its number in this recording. */
     private record Listing(int number, List<CheckId> checks) {}
@@ -70,42 +85,36 @@ public final class RecordingLines {
 
     public static String head(Set<SteeredName> names, RoundView view, String product, Instant now) {
         Spec spec = view.spec();
-        JsonArray steered = new JsonArray();
-        spec.names().keySet().stream()
+        List<SteeredName> recorded = spec.names().keySet().stream()
                 .filter(name -> names.isEmpty() || names.contains(name))
-                .forEach(name -> steered.add(name.value()));
-        JsonArray vantages = new JsonArray();
-        spec.vantages()
-                .values()
-                .forEach(vantage -> vantages.add(new JsonObject()
-                        .put("vantage", vantage.id().value())
-                        .put("network", vantage.network().asn())
-                        .put("region", vantage.region().value())));
-        return new JsonObject()
-                .put("t", "header")
-                .put("format", FORMAT)
-                .put("version", VERSION)
+                .toList();
+        return line("header")
+                .put("format", RecordingReader.FORMAT)
+                .put("version", RecordingReader.VERSION)
                 .put("product", product)
                 .put("configDigest", spec.digest())
                 .put("start", now.toString())
-                .put("names", steered)
-                .put("vantages", vantages)
-                .encode();
+                .<ObjectNode>set("names", JSON.valueToTree(recorded))
+                .set("vantages", JSON.valueToTree(spec.vantages().values()))
+                .toString();
+    }
+
+    private static ObjectNode line(String type) {
+        return JSON.createObjectNode().put("t", type);
     }
 
     /** A line that shows that the recording is still running. */
     public static String alive(Instant now) {
-        return new JsonObject().put("t", "alive").put("at", now.toString()).encode();
+        return line("alive").put("at", now.toString()).toString();
     }
 
     public static String lost(ReportQueue.Lost lost) {
-        return new JsonObject()
-                .put("t", "gap")
+        return line("gap")
                 .put("lost", lost.reports())
                 .put("from", lost.from().toString())
                 .put("to", lost.to().toString())
                 .put("why", "the reader was too slow")
-                .encode();
+                .toString();
     }
 
     /** The lines for a report, after its list of checks if that is new. */
@@ -118,8 +127,7 @@ public final class RecordingLines {
             listing = listing(arrived.assignment(), lines);
             listings.put(of, listing);
         }
-        JsonObject line = new JsonObject()
-                .put("t", "report")
+        ObjectNode line = line("report")
                 .put("at", arrived.at().toString())
                 .put("vantage", report.vantage().value());
         vantageSpec(report.vantage(), view)
@@ -129,7 +137,7 @@ public final class RecordingLines {
                 .put("sequence", report.sequence())
                 .put("list", listing.number())
                 .put("body", HexFormat.of().formatHex(ReportCodec.encodeBare(filtered(report), listing.checks())))
-                .encode());
+                .toString());
         return lines;
     }
 
@@ -146,7 +154,10 @@ public final class RecordingLines {
         }
         int number =
                 (int) listings.values().stream().map(Listing::number).distinct().count();
-        lines.add(checks(number, checks));
+        lines.add(line("checks")
+                .put("list", number)
+                .set("checks", JSON.valueToTree(checks))
+                .toString());
         return new Listing(number, checks);
     }
 
@@ -173,27 +184,12 @@ public final class RecordingLines {
         return names.isEmpty() || names.contains(name);
     }
 
-    private static String checks(int list, List<CheckId> checks) {
-        JsonArray array = new JsonArray();
-        checks.forEach(check -> array.add(new JsonArray()
-                .add(check.target().name().value())
-                .add(check.target().cdn().value())
-                .add(check.host().value())
-                .add(check.probe().value())
-                .add(check.family().name())));
-        return new JsonObject()
-                .put("t", "checks")
-                .put("list", list)
-                .put("checks", array)
-                .encode();
-    }
-
     /**
      * The published shares, the muted vantages and the number of interventions; empty if nothing has changed since the
      * last call.
      */
     public Optional<String> state(RoundView view) {
-        JsonObject shares = new JsonObject();
+        Map<SteeredName, SortedMap<RegionId, Shares>> changed = new TreeMap<>();
         int interventions = 0;
         for (Map.Entry<SteeredName, NameView> entry : view.names().entrySet()) {
             if (!wanted(entry.getKey())) {
@@ -204,48 +200,21 @@ public final class RecordingLines {
             if (plan.isPresent()) {
                 Plan before = published.put(entry.getKey(), plan.get());
                 if (before == null || !before.sameSharesAs(plan.get())) {
-                    shares.put(entry.getKey().value(), shares(plan.get()));
+                    changed.put(entry.getKey(), plan.get().shares());
                 }
             }
         }
-        JsonObject muted = new JsonObject();
-        view.vantages()
-                .values()
-                .forEach(vantage -> vantage.muted()
-                        .ifPresent(mute -> muted.put(
-                                vantage.id().value(),
-                                new JsonObject()
-                                        .put(
-                                                "why",
-                                                mute.why()
-                                                        .name()
-                                                        .toLowerCase(Locale.ROOT)
-                                                        .replace('_', '-'))
-                                        .put("since", mute.since().toString())
-                                        .put("reason", mute.reason()))));
-        JsonObject state = new JsonObject()
-                .put("configDigest", view.spec().digest())
-                .put("muted", muted)
-                .put("interventions", interventions);
-        if (shares.isEmpty() && state.encode().equals(lastState)) {
+        Map<VantageId, VantageEjection> muted = new TreeMap<>();
+        view.vantages().forEach((id, vantage) -> vantage.muted().ifPresent(mute -> muted.put(id, mute)));
+        ObjectNode state =
+                JSON.createObjectNode().put("configDigest", view.spec().digest());
+        state.set("muted", JSON.valueToTree(muted));
+        state.put("interventions", interventions);
+        if (changed.isEmpty() && state.equals(lastState)) {
             return Optional.empty();
         }
-        lastState = state.encode();
-        return Optional.of(new JsonObject()
-                .put("t", "state")
-                .put("at", view.at().toString())
-                .mergeIn(state)
-                .put("names", shares)
-                .encode());
-    }
-
-    private static JsonObject shares(Plan plan) {
-        JsonObject regions = new JsonObject();
-        plan.shares().forEach((region, split) -> {
-            JsonObject bp = new JsonObject();
-            split.bp().forEach((cdn, share) -> bp.put(cdn.value(), share));
-            regions.put(region.value(), bp);
-        });
-        return regions;
+        lastState = state;
+        ObjectNode line = line("state").put("at", view.at().toString()).setAll(state);
+        return Optional.of(line.set("names", JSON.valueToTree(changed)).toString());
     }
 }
