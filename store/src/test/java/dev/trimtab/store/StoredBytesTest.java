@@ -108,7 +108,19 @@ class StoredBytesTest {
                 new StateWithRelapses(
                         new TargetState.Eased(0, NOW, Duration.ofSeconds(90), Optional.of(NOW)),
                         TargetState.Relapses.NONE))));
-        return List.of(memory, new Memory(Optional.empty(), warm, List.of()), Memory.NONE);
+        return List.of(
+                memory,
+                new Memory(Optional.empty(), warm, List.of()),
+                Memory.NONE,
+                out(Optional.of(NOW.plusSeconds(90))),
+                out(Optional.empty()));
+    }
+
+    private static Memory out(Optional<Instant> failingSince) {
+        StateWithRelapses out = StateWithRelapses.IN.with(
+                new TargetState.Out(NOW, Duration.ofMinutes(20), Optional.empty(), failingSince));
+        return new Memory(
+                Optional.empty(), new TargetStates(new TreeMap<>(Map.of(new TargetStates.Key(EU, A), out))), List.of());
     }
 
     private static List<Intervention> interventions() {
