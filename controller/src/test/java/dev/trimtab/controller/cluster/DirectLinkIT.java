@@ -40,9 +40,11 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** The direct link with a real cluster member, and how forged data in the cluster is handled. */
 @SuppressWarnings("NullAway.Init") // set before each test
+@Isolated // reads the log, to which tests beside it would also write
 final class DirectLinkIT extends ClusterLinkContract<DirectLink> {
     private static final VantageId FRA = LinkedCluster.FRA;
     private static final VantageId NYC = LinkedCluster.NYC;
@@ -207,6 +209,8 @@ final class DirectLinkIT extends ClusterLinkContract<DirectLink> {
                     new ProbeRequest(new TargetId(SteeredName.of("www.steer.example.com"), new CdnId("a")));
             cluster.ask(request);
             assertThat(requests.poll(60, TimeUnit.SECONDS)).isEqualTo(request);
+            await().atMost(PATIENCE)
+                    .until(() -> log.toString(StandardCharsets.UTF_8).contains("assignment refused"));
         } finally {
             System.setOut(out);
             foreignClient.shutdown();
