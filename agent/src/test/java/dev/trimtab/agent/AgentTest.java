@@ -216,7 +216,7 @@ class AgentTest {
     }
 
     private static Assignment assignment(String digest, Check... checks) {
-        return new Assignment(digest, FRA, 0, 1, List.of(checks));
+        return new Assignment(digest, FRA, 0, 1, List.of(checks), List.of());
     }
 
     /** Returns the outcome that the test has set. */

@@ -20,7 +20,8 @@ import org.junit.jupiter.api.Test;
 class EvidenceGateTest {
     private static final Instant T0 = Instant.parse("2026-11-24T03:00:00Z");
     private static final Check CHECK = Checks.http(80);
-    private static final Assignment ASSIGNMENT = new Assignment("one", new VantageId("fra"), 0, 1, List.of(CHECK));
+    private static final Assignment ASSIGNMENT =
+            new Assignment("one", new VantageId("fra"), 0, 1, List.of(CHECK), List.of());
 
     private final EvidenceGate gate = new EvidenceGate(T0);
 
@@ -74,7 +75,7 @@ class EvidenceGateTest {
         assertThat(gate.evidenceToSend(withEvidence(ProbeResult.Turn.INTERVAL, new Outcome.Pass(), "200"), false, T0))
                 .isEmpty();
         gate.probeRequested(CHECK.id().target(), ASSIGNMENT);
-        gate.assign(new Assignment("none", new VantageId("fra"), 0, 1, List.of()));
+        gate.assign(new Assignment("none", new VantageId("fra"), 0, 1, List.of(), List.of()));
         assertThat(gate.evidenceToSend(withEvidence(ProbeResult.Turn.INTERVAL, new Outcome.Pass(), "200"), false, T0))
                 .as("no longer assigned")
                 .isEmpty();

@@ -150,11 +150,6 @@ public final class TrimtabCli implements Runnable {
         }
     }
 
-    /** Runs a command line without a terminal. */
-    static int run(PrintWriter out, PrintWriter err, String... args) {
-        return run(Optional.empty(), out, err, args);
-    }
-
     /** Runs a command line, for {@link #main} and for tests. */
     static int run(Optional<BufferedReader> terminal, PrintWriter out, PrintWriter err, String... args) {
         boolean colour =

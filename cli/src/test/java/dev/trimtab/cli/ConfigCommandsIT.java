@@ -6,6 +6,7 @@ import dev.trimtab.controller.http.RunningApi;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -22,9 +23,21 @@ class ConfigCommandsIT {
             PrintWriter out = new PrintWriter(output, true);
             String[] server = {"--server", api.url, "--token-file", api.tokenFile.toString()};
 
-            int shown = TrimtabCli.run(out, out, "config", "show", server[0], server[1], server[2], server[3]);
+            int shown = TrimtabCli.run(
+                    Optional.empty(), out, out, "config", "show", server[0], server[1], server[2], server[3]);
             int applied = TrimtabCli.run(
-                    out, out, "config", "apply", file, "--reason", "x", server[0], server[1], server[2], server[3]);
+                    Optional.empty(),
+                    out,
+                    out,
+                    "config",
+                    "apply",
+                    file,
+                    "--reason",
+                    "x",
+                    server[0],
+                    server[1],
+                    server[2],
+                    server[3]);
 
             assertThat(shown).isEqualTo(ExitCode.NOT_FOUND.code());
             assertThat(applied).isEqualTo(ExitCode.NOT_ALLOWED.code());

@@ -265,7 +265,7 @@ class RecordCommandIT {
                     new ReceivedReport(
                             new Report(id, 1, sequence, "list", lines, Report.Control.SEEN),
                             Rounds.NOW.plusSeconds(sequence)),
-                    new Assignment("list", id, 0, 1, checks()));
+                    new Assignment("list", id, 0, 1, checks(), List.of()));
         }
     }
 

@@ -11,6 +11,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,7 +25,7 @@ class ReplayCommandTest {
     Path folder;
 
     private int run(String... args) {
-        return TrimtabCli.run(new PrintWriter(out, true), new PrintWriter(err, true), args);
+        return TrimtabCli.run(Optional.empty(), new PrintWriter(out, true), new PrintWriter(err, true), args);
     }
 
     @Test

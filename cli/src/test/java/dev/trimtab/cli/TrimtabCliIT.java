@@ -218,8 +218,8 @@ class TrimtabCliIT {
         api.view.set(Optional.of(westIsUnknown()));
         StringWriter err = new StringWriter();
         String[] command = {"selftest", "--server", api.url, "--token-file", api.tokenFile.toString()};
-        FutureTask<Integer> test = new FutureTask<>(
-                () -> TrimtabCli.run(new PrintWriter(new StringWriter()), new PrintWriter(err), command));
+        FutureTask<Integer> test = new FutureTask<>(() ->
+                TrimtabCli.run(Optional.empty(), new PrintWriter(new StringWriter()), new PrintWriter(err), command));
         startUntilItPauses(test);
 
         api.view.set(Optional.empty());
@@ -637,6 +637,7 @@ class TrimtabCliIT {
         StringWriter out = new StringWriter();
         Thread follower = Thread.ofVirtual()
                 .start(() -> TrimtabCli.run(
+                        Optional.empty(),
                         new PrintWriter(out, true),
                         new PrintWriter(new StringWriter(), true),
                         "events",

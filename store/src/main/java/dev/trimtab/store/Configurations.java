@@ -158,11 +158,6 @@ public final class Configurations {
                 .findOne());
     }
 
-    /** The newest revisions, as in {@link #history(long, int)}. */
-    public List<Revision> history(int most) {
-        return history(Long.MAX_VALUE, most);
-    }
-
     /**
      * At most {@code most} revisions with a lower number than {@code before}, without their texts, the newest first.
      *

@@ -43,10 +43,6 @@ public sealed interface StoreAddress {
             servers = List.copyOf(servers);
         }
 
-        public Postgres(List<Server> servers, String database, String user, Path passwordFile) {
-            this(servers, database, user, passwordFile, Optional.empty());
-        }
-
         @Override
         public String where() {
             return "PostgreSQL at " + servers.stream().map(Server::toString).collect(Collectors.joining(",")) + "/"

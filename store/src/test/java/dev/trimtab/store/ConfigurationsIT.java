@@ -54,7 +54,7 @@ class ConfigurationsIT {
             assertThat(one.put(revision(4, "a gap"))).isFalse();
 
             await(() -> one.newest().filter(revision(2, "second")::equals).isPresent());
-            assertThat(one.history(10)).containsExactly(revision(2, ""), revision(1, ""));
+            assertThat(one.history(Long.MAX_VALUE, 10)).containsExactly(revision(2, ""), revision(1, ""));
             assertThat(one.revision(1)).contains(revision(1, "first"));
             assertThat(one.revision(3)).isEmpty();
         }

@@ -11,6 +11,7 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
@@ -103,7 +104,8 @@ public final class PgBouncer implements AutoCloseable {
                 List.of(new StoreAddress.Server("127.0.0.1", port)),
                 direct.database(),
                 direct.user(),
-                direct.passwordFile());
+                direct.passwordFile(),
+                Optional.empty());
     }
 
     public int port() {

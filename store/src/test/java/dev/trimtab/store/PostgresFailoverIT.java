@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.awaitility.Awaitility;
@@ -57,7 +58,8 @@ class PostgresFailoverIT {
                         standby.address(database).servers().getFirst()),
                 one.database(),
                 one.user(),
-                one.passwordFile());
+                one.passwordFile(),
+                Optional.empty());
     }
 
     @AfterEach

@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
@@ -228,7 +229,8 @@ class PostgresLostSessionIT {
                 List.of(new StoreAddress.Server("127.0.0.1", relay.address().getPort())),
                 address.database(),
                 address.user(),
-                address.passwordFile());
+                address.passwordFile(),
+                Optional.empty());
     }
 
     /** Stores a drain in one transaction; the first attempt runs the given action before its COMMIT. */

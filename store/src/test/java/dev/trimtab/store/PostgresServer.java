@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
@@ -151,7 +152,8 @@ public final class PostgresServer implements AutoCloseable {
                 List.of(new StoreAddress.Server("127.0.0.1", port)),
                 url.substring(url.lastIndexOf('/') + 1),
                 USER,
-                passwordFile());
+                passwordFile(),
+                Optional.empty());
     }
 
     public int port() {

@@ -49,13 +49,18 @@ class StorePartsTest {
         Path password = Files.writeString(folder.resolve("password"), "a-secret");
         assertThat(StoreAddress.read("postgresql://db.example:6432/trimtab", folder, "ctl", password.toString(), ""))
                 .isEqualTo(new StoreAddress.Reading.Good(new StoreAddress.Postgres(
-                        List.of(new StoreAddress.Server("db.example", 6432)), "trimtab", "ctl", password)));
+                        List.of(new StoreAddress.Server("db.example", 6432)),
+                        "trimtab",
+                        "ctl",
+                        password,
+                        Optional.empty())));
         assertThat(StoreAddress.read("postgresql://db-1,[::1]:6432/trimtab", folder, "ctl", password.toString(), ""))
                 .isEqualTo(new StoreAddress.Reading.Good(new StoreAddress.Postgres(
                         List.of(new StoreAddress.Server("db-1", 5432), new StoreAddress.Server("[::1]", 6432)),
                         "trimtab",
                         "ctl",
-                        password)));
+                        password,
+                        Optional.empty())));
         for (String wrong : List.of("db-1,", "db-1:0", "db-1:99999", "db 1", "::1")) {
             assertThat(problems("postgresql://" + wrong + "/trimtab", "ctl", password.toString()))
                     .as(wrong)

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /**
@@ -33,7 +34,8 @@ final class StoringProcess {
                         List.of(new StoreAddress.Server(arguments[2], Integer.parseInt(arguments[3]))),
                         arguments[4],
                         PostgresServer.USER,
-                        Path.of(arguments[5]));
+                        Path.of(arguments[5]),
+                        Optional.empty());
         try {
             Store store = Store.open(address, folder, "child", () -> NOW, event -> {});
             for (long i = Long.parseLong(arguments[1]); ; i++) {

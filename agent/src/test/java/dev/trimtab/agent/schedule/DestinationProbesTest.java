@@ -131,6 +131,6 @@ class DestinationProbesTest {
     }
 
     private static void assign(ProbeScheduler scheduler, Check... checks) {
-        scheduler.assign(new Assignment("d", new VantageId("fra"), 0, 1, List.of(checks)), T0);
+        scheduler.assign(new Assignment("d", new VantageId("fra"), 0, 1, List.of(checks), List.of()), T0);
     }
 }

@@ -77,7 +77,8 @@ class NewChecksTest {
                 new VantageId("fra"),
                 0,
                 1,
-                IntStream.range(0, checks).mapToObj(NewChecksTest::check).toList());
+                IntStream.range(0, checks).mapToObj(NewChecksTest::check).toList(),
+                List.of());
     }
 
     /** Each check has its own host. */

@@ -68,7 +68,7 @@ class ProbeSchedulerTest {
         for (int offset = 0; offset < 5; offset++) {
             ProbeScheduler wide = new ProbeScheduler(256);
             Instant assigned = T0.plusMillis(offset * 237L);
-            wide.assign(new Assignment("d", new VantageId("fra"), 1, 3, List.of(checks)), assigned);
+            wide.assign(new Assignment("d", new VantageId("fra"), 1, 3, List.of(checks), List.of()), assigned);
             Set<CheckId> probed = new HashSet<>();
             for (Instant now = assigned; !now.isAfter(assigned.plus(INTERVAL)); now = now.plusMillis(1)) {
                 for (ProbeScheduler.Order order : wide.due(now)) {
@@ -207,7 +207,7 @@ class ProbeSchedulerTest {
     /** A scheduler that knows the usual duration of its only check. */
     private static ProbeScheduler usual(Duration usually, int runningMax) {
         ProbeScheduler scheduler = new ProbeScheduler(runningMax);
-        scheduler.assign(new Assignment("d", new VantageId("fra"), 0, 1, List.of(CHECK)), T0);
+        scheduler.assign(new Assignment("d", new VantageId("fra"), 0, 1, List.of(CHECK), List.of()), T0);
         for (int i = 0; i < 40; i++) {
             Instant now = scheduler.nextDue().orElseThrow();
             assertThat(scheduler.due(now)).hasSize(1);
@@ -291,7 +291,7 @@ class ProbeSchedulerTest {
         List<Duration> after = new ArrayList<>();
         for (int turn = 0; turn < 4; turn++) {
             ProbeScheduler mine = new ProbeScheduler(4);
-            mine.assign(new Assignment("d", new VantageId("fra"), turn, 4, List.of(CHECK)), T0);
+            mine.assign(new Assignment("d", new VantageId("fra"), turn, 4, List.of(CHECK), List.of()), T0);
             Instant own = mine.nextDue().orElseThrow();
             assertThat(mine.due(own)).hasSize(1);
             mine.finished(probe(Turn.INTERVAL, new Outcome.Pass(), PhaseDurations.NONE), 0, own);
@@ -308,7 +308,7 @@ class ProbeSchedulerTest {
         Check[] checks = IntStream.range(0, 100)
                 .mapToObj(number -> budgeted(check(number), 7))
                 .toArray(Check[]::new);
-        wide.assign(new Assignment("d", new VantageId("fra"), 0, 1, List.of(checks)), T0);
+        wide.assign(new Assignment("d", new VantageId("fra"), 0, 1, List.of(checks), List.of()), T0);
         List<Instant> probes = new ArrayList<>();
         for (int step = 0; step < 5_000; step++) {
             Instant now = T0.plusMillis(step);
@@ -336,7 +336,7 @@ class ProbeSchedulerTest {
         Check more = budgeted(check(2), 1);
         Check other =
                 Checks.asking(Checks.request(check(3)).host("api.example.test").done(), check(3));
-        wide.assign(new Assignment("d", new VantageId("fra"), 0, 1, List.of(greedy, more, other)), T0);
+        wide.assign(new Assignment("d", new VantageId("fra"), 0, 1, List.of(greedy, more, other), List.of()), T0);
         List<ProbeScheduler.Order> first = wide.due(T0.plus(INTERVAL));
         assertThat(first).extracting(order -> order.check().request().host()).contains("api.example.test");
         assertThat(first).hasSize(2);
@@ -375,7 +375,7 @@ class ProbeSchedulerTest {
     }
 
     private static void assign(ProbeScheduler scheduler, Check... checks) {
-        scheduler.assign(new Assignment("d", new VantageId("fra"), 0, 1, List.of(checks)), T0);
+        scheduler.assign(new Assignment("d", new VantageId("fra"), 0, 1, List.of(checks), List.of()), T0);
     }
 
     private ProbeScheduler.Order only(Instant now) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import dev.trimtab.cli.preflight.Preflight.Depth;
+import dev.trimtab.clock.OtherClocks;
 import dev.trimtab.config.ConfigFile;
 import dev.trimtab.config.ConfigResult;
 import dev.trimtab.core.name.CdnId;
@@ -181,7 +182,7 @@ class PreflightIT {
         Spec spec = spec("wild", "a.deep", key);
         NameSpec name = spec.names().values().iterator().next();
         try (DnsProvider adapter = new Rfc2136Provider(
-                Definitions.withFile(spec.providers().values().iterator().next(), key))) {
+                Definitions.withFile(spec.providers().values().iterator().next(), key), new OtherClocks())) {
             write(adapter, name);
         }
 
@@ -244,7 +245,7 @@ class PreflightIT {
                 directory.resolve("key"), internet.orElseThrow().secret());
         Spec spec = spec(zone, name, key);
         ProviderSpec provider = spec.providers().values().iterator().next();
-        try (DnsProvider adapter = new Rfc2136Provider(Definitions.withFile(provider, key))) {
+        try (DnsProvider adapter = new Rfc2136Provider(Definitions.withFile(provider, key), new OtherClocks())) {
             return new Preflight(
                             spec,
                             provider,

@@ -43,9 +43,4 @@ public record Assignment(
                 controlGroup,
                 checks.stream().map(Check::id).toList());
     }
-
-    /** An assignment without a control group. */
-    public Assignment(String digest, VantageId vantage, int turn, int vantages, List<Check> checks) {
-        this(digest, vantage, turn, vantages, checks, List.of());
-    }
 }

@@ -55,11 +55,6 @@ public final class AssignmentCodec {
                 withoutDigest.ids());
     }
 
-    /** Creates an assignment without a control group. */
-    public static Assignment digested(VantageId vantage, int turn, int vantages, List<Check> checks) {
-        return digested(vantage, turn, vantages, checks, List.of());
-    }
-
     public static byte[] encode(Assignment assignment) {
         return content(assignment).deflated(version(assignment));
     }

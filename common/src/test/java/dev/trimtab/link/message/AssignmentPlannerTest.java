@@ -122,11 +122,12 @@ final class AssignmentPlannerTest {
                 plain.assertions(),
                 plain.detect());
 
-        assertThat(AssignmentCodec.encode(AssignmentCodec.digested(FRA, 0, 1, List.of(plain)))[0])
+        assertThat(AssignmentCodec.encode(AssignmentCodec.digested(FRA, 0, 1, List.of(plain), List.of()))[0])
                 .isEqualTo((byte) 1);
-        assertThat(AssignmentCodec.encode(AssignmentCodec.digested(FRA, 0, 1, List.of(plain, pinned)))[0])
+        assertThat(AssignmentCodec.encode(AssignmentCodec.digested(FRA, 0, 1, List.of(plain, pinned), List.of()))[0])
                 .isEqualTo((byte) 2);
-        assertThat(AssignmentCodec.digested(FRA, 0, 1, List.of(plain)).digest())
+        assertThat(AssignmentCodec.digested(FRA, 0, 1, List.of(plain), List.of())
+                        .digest())
                 .as("of the version before")
                 .isEqualTo("0980b648f49f5f0b83d263d6e8148203");
     }

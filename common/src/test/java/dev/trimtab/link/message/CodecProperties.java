@@ -148,7 +148,8 @@ final class CodecProperties {
                         check.probeAt(),
                         check.request(),
                         List.of(status),
-                        check.detect())));
+                        check.detect())),
+                List.of());
     }
 
     @Test

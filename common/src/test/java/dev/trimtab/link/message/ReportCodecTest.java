@@ -191,7 +191,7 @@ final class ReportCodecTest {
     }
 
     private static Assignment assignment() {
-        return AssignmentCodec.digested(new VantageId("fra"), 0, 3, List.of(check("east"), check("west")));
+        return AssignmentCodec.digested(new VantageId("fra"), 0, 3, List.of(check("east"), check("west")), List.of());
     }
 
     private static Check check(String cdn) {

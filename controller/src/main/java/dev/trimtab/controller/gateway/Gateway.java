@@ -141,21 +141,6 @@ public final class Gateway implements AutoCloseable {
             Settings settings,
             VantageInlet inlet,
             CertificateExpiryEvents certificates,
-            InstantSource clock)
-            throws IOException {
-        return start(vertx, settings, inlet, certificates, Optional.empty(), clock);
-    }
-
-    /**
-     * Starts to listen.
-     *
-     * @throws IOException with one sentence for the operator when the gateway cannot start
-     */
-    public static Gateway start(
-            Vertx vertx,
-            Settings settings,
-            VantageInlet inlet,
-            CertificateExpiryEvents certificates,
             Optional<Issuing> issuing,
             InstantSource clock)
             throws IOException {

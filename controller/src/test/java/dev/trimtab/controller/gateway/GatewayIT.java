@@ -86,6 +86,7 @@ final class GatewayIT {
                         new InetSocketAddress(InetAddress.getLoopbackAddress(), port), own, Optional.empty()),
                 cluster.inlet(),
                 new CertificateExpiryEvents("gateway", event -> {}, (whose, left) -> {}, InstantSource.system()),
+                Optional.empty(),
                 InstantSource.system());
     }
 

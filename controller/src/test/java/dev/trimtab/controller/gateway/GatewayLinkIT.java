@@ -258,7 +258,12 @@ final class GatewayLinkIT extends ClusterLinkContract<GatewayLink> {
         authority.gateway(folder.resolve("elsewhere"), "elsewhere.example");
         int there = FreePort.any();
         open.push(Gateway.start(
-                vertx, settings(there, "elsewhere"), cluster.inlet(), expiryEvents(), InstantSource.system()));
+                vertx,
+                settings(there, "elsewhere"),
+                cluster.inlet(),
+                expiryEvents(),
+                Optional.empty(),
+                InstantSource.system()));
         GatewayLink misled = link(FRA, "fra", cluster.fra, there, port);
 
         // The agent must have tried both gateways and be connected only to the correct one.
@@ -272,8 +277,13 @@ final class GatewayLinkIT extends ClusterLinkContract<GatewayLink> {
         link.close();
         authority.gateway(folder.resolve("far"), "gateway.example");
         int there = FreePort.any();
-        open.push(
-                Gateway.start(vertx, settings(there, "far"), cluster.inlet(), expiryEvents(), InstantSource.system()));
+        open.push(Gateway.start(
+                vertx,
+                settings(there, "far"),
+                cluster.inlet(),
+                expiryEvents(),
+                Optional.empty(),
+                InstantSource.system()));
         ProxyServer proxy = new ProxyServer(there, 403);
         open.push(proxy);
         GatewayLink behind = link(
@@ -300,6 +310,7 @@ final class GatewayLinkIT extends ClusterLinkContract<GatewayLink> {
                         settings(FreePort.any(), "nowhere"),
                         cluster.inlet(),
                         expiryEvents(),
+                        Optional.empty(),
                         InstantSource.system()))
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining("nowhere/tls.crt");
@@ -358,8 +369,13 @@ final class GatewayLinkIT extends ClusterLinkContract<GatewayLink> {
     }
 
     private Gateway gateway(int at) throws IOException {
-        Gateway gateway =
-                Gateway.start(vertx, settings(at, "gateway"), cluster.inlet(), expiryEvents(), InstantSource.system());
+        Gateway gateway = Gateway.start(
+                vertx,
+                settings(at, "gateway"),
+                cluster.inlet(),
+                expiryEvents(),
+                Optional.empty(),
+                InstantSource.system());
         open.push(gateway);
         return gateway;
     }

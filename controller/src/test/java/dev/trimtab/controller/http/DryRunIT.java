@@ -176,7 +176,7 @@ class DryRunIT extends AgainstRunningApi {
                 "probe requests " + api.asked,
                 "done " + api.done,
                 api.drills.all().toString(),
-                store.configurations().history(10).toString());
+                store.configurations().history(Long.MAX_VALUE, 10).toString());
     }
 
     @Test

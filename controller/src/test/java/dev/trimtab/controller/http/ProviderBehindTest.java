@@ -42,7 +42,7 @@ class ProviderBehindTest {
     void a_provider_whose_name_servers_lack_the_records_is_behind() {
         Metrics metrics = new Metrics("test");
 
-        assertThat(MetricsTextTest.scrape(metrics, Optional.of(seen(new Verification.Converged(2)))))
+        assertThat(MetricsTextTest.scrape(metrics, Optional.of(seen(new Verification.Converged(2, 0)))))
                 .contains(METRIC + "0");
         assertThat(MetricsTextTest.scrape(
                         metrics, Optional.of(seen(new Verification.Diverged("1 of 2 answers NXDOMAIN", 0, 5_000)))))

@@ -178,7 +178,7 @@ class ReportStreamIT extends AgainstRunningApi {
     private void accept(Report report) {
         api.reports.accepted(
                 new ReceivedReport(report, Rounds.NOW.plusSeconds(report.sequence())),
-                new Assignment("list", FRA, 0, 1, checks()));
+                new Assignment("list", FRA, 0, 1, checks(), List.of()));
     }
 
     private static Report report(long sequence, Report.Control control) {

@@ -190,7 +190,9 @@ public final class Rounds {
             VantageId id = new VantageId(ids.get(i));
             Network network = new Network(64500 + i);
             configured.vantage(id, new RegionId("eu"), network.asn());
-            views.put(id, new RoundView.VantageView(id, network, Optional.of(Duration.ofMillis(400)), 2));
+            views.put(
+                    id,
+                    new RoundView.VantageView(id, network, Optional.of(Duration.ofMillis(400)), 2, Optional.empty()));
         }
         Spec spec = configured.build();
         NameView view = nameView(
@@ -286,7 +288,7 @@ public final class Rounds {
                 decision.wanted().orElseThrow(), new Generation(7, 3), Move.ESCAPE, NOW.minusSeconds(9));
         SyncStatus syncStatus = SyncStatus.unknown(EMBEDDED)
                 .holds(publication.recordSet(spec, "0123456789abcdef"), NOW.minusSeconds(8))
-                .seen(new Verification.Converged(1), NOW.minusSeconds(7));
+                .seen(new Verification.Converged(1, 0), NOW.minusSeconds(7));
         SortedMap<CdnId, Verdict> verdicts = new TreeMap<>(Map.of(
                 EAST, verdict(EAST, west == Verdict.State.UNKNOWN ? west : Verdict.State.HEALTHY, vantages),
                 WEST, verdict(WEST, west, vantages)));

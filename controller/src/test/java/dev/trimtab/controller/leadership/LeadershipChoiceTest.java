@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -63,7 +64,11 @@ class LeadershipChoiceTest {
         String others = "TRIMTAB_CLUSTER_MEMBERS names other controllers";
         StoreAddress file = new StoreAddress.Embedded(folder.resolve("trimtab.db"));
         StoreAddress shared = new StoreAddress.Postgres(
-                List.of(new StoreAddress.Server("db", 5432)), "trimtab", "trimtab", folder.resolve("password"));
+                List.of(new StoreAddress.Server("db", 5432)),
+                "trimtab",
+                "trimtab",
+                folder.resolve("password"),
+                Optional.empty());
         LeadershipChoice local = good(Map.of());
         LeadershipChoice kubernetes = good(Map.of("TRIMTAB_LEADERSHIP", "kubernetes"));
         LeadershipChoice zone = good(Map.of("TRIMTAB_LEADERSHIP", "zone", "TRIMTAB_LEADERSHIP_ZONE", "bind"));

@@ -13,6 +13,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
+import java.util.Optional;
 
 /** A new database with the leadership row, created by the store's migrations. */
 record LeaseTable(PostgresServer server, String url) {
@@ -45,7 +46,8 @@ record LeaseTable(PostgresServer server, String url) {
                 List.of(new StoreAddress.Server("127.0.0.1", port)),
                 url.substring(url.lastIndexOf('/') + 1),
                 PostgresServer.USER,
-                server.passwordFile());
+                server.passwordFile(),
+                Optional.empty());
         return new PostgresLease(new PostgresConnections(address), address.where());
     }
 

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 final class ReportQueueTest {
     private static final Instant START = Instant.parse("2026-11-24T10:00:00Z");
-    private static final Assignment NOTHING = new Assignment("none", new VantageId("fra"), 0, 1, List.of());
+    private static final Assignment NOTHING = new Assignment("none", new VantageId("fra"), 0, 1, List.of(), List.of());
 
     @Test
     void dropped_reports_are_counted_at_their_position() throws InterruptedException {

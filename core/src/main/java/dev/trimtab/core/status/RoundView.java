@@ -116,11 +116,6 @@ public record RoundView(
         /** An agent sends a report every second, so several are missing after this time. */
         public static final Duration REPORT_AGE_MAX = Duration.ofSeconds(5);
 
-        /** A vantage whose reports count. */
-        public VantageView(VantageId id, Network network, Optional<Duration> reportAge, int observations) {
-            this(id, network, reportAge, observations, Optional.empty());
-        }
-
         public boolean fresh() {
             return reportAge.map(age -> age.compareTo(REPORT_AGE_MAX) <= 0).orElse(false);
         }

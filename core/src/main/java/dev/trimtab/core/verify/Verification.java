@@ -34,10 +34,6 @@ public sealed interface Verification {
      * @param silent servers that do not answer
      */
     record Converged(int servers, int silent) implements Verification {
-        public Converged(int servers) {
-            this(servers, 0);
-        }
-
         public String sentence() {
             return (servers == 1 ? "1 server answers" : servers + " servers answer") + " as written"
                     + (silent == 0 ? "" : ", " + silent + " do not answer");

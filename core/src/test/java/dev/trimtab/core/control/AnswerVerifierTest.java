@@ -66,7 +66,7 @@ class AnswerVerifierTest {
 
         behind = false;
         world.run(Duration.ofSeconds(35));
-        assertThat(verification()).isEqualTo(new Verification.Converged(2));
+        assertThat(verification()).isEqualTo(new Verification.Converged(2, 0));
     }
 
     private Verification verification() {

@@ -40,7 +40,7 @@ class VerificationTest {
         RecordSet written = set(7_000, 3_000);
         VerificationSchedule schedule = VerificationSchedule.of(written, Optional.empty(), DRAWING);
 
-        assertThat(verify(written, schedule, both(schedule, ONE), LATE)).isEqualTo(new Verification.Converged(1));
+        assertThat(verify(written, schedule, both(schedule, ONE), LATE)).isEqualTo(new Verification.Converged(1, 0));
         assertThat(verify(written, schedule, only("a", schedule, ONE), SOON))
                 .isInstanceOfSatisfying(
                         Verification.Spreading.class,
@@ -55,7 +55,7 @@ class VerificationTest {
         VerificationSchedule schedule = VerificationSchedule.of(written, Optional.of(set(7_000, 3_000)), DRAWING);
         List<ServerAnswer> seen = new ArrayList<>(only("b", schedule, ONE));
         seen.addAll(only("b", schedule, OTHER));
-        assertThat(verify(written, schedule, seen, LATE)).isEqualTo(new Verification.Converged(2));
+        assertThat(verify(written, schedule, seen, LATE)).isEqualTo(new Verification.Converged(2, 0));
 
         seen.set(seen.size() - 1, seen(OTHER, "a"));
 

@@ -27,16 +27,6 @@ public record AdapterEnvironment(
         OtherClocks clocks) {
     private static final Logger LOG = LoggerFactory.getLogger(AdapterEnvironment.class);
 
-    /** Compares no clocks. */
-    public AdapterEnvironment(
-            Vertx vertx,
-            Map<String, String> variables,
-            CallBudget budget,
-            InstantSource clock,
-            Consumer<String> alarm) {
-        this(vertx, variables, budget, clock, alarm, new OtherClocks());
-    }
-
     /** For services on the Internet: through a proxy if the environment sets one. */
     public Http http() {
         return new Http(vertx, Proxies.usable(variables, LOG::warn), clocks);

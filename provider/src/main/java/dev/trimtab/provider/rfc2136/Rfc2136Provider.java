@@ -69,12 +69,9 @@ public final class Rfc2136Provider extends ServiceAdapter {
     /**
      * Settings: {@code server} (host:port), {@code alternates} (further primaries of the same zone), {@code keyName},
      * {@code algorithm}. The credential is a file with the secret in base64.
+     *
+     * @param clocks receives the time in each signed answer
      */
-    public Rfc2136Provider(AdapterDefinition definition) {
-        this(definition, new OtherClocks());
-    }
-
-    /** @param clocks receives the time in each signed answer */
     public Rfc2136Provider(AdapterDefinition definition, OtherClocks clocks) {
         super(definition.spec(), CAPABILITIES, LANES_USUAL, Optional.empty());
         ProviderSpec spec = definition.spec();

@@ -100,7 +100,7 @@ class ZoneApexTest {
                         List.of(seen),
                         Instant.EPOCH,
                         Instant.EPOCH))
-                .isEqualTo(new Verification.Converged(1));
+                .isEqualTo(new Verification.Converged(1, 0));
     }
 
     @Test

@@ -2,6 +2,7 @@ package dev.trimtab.provider.adapter;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.trimtab.clock.OtherClocks;
 import dev.trimtab.http.ClientVertx;
 import io.vertx.core.Vertx;
 import java.time.InstantSource;
@@ -22,7 +23,8 @@ final class AdapterEnvironmentTest {
                             Map.of("HTTP_PROXY", "https://proxy:8443"),
                             new CallBudget(1),
                             InstantSource.system(),
-                            alarms::add)
+                            alarms::add,
+                            new OtherClocks())
                     .http()
                     .close();
 

@@ -1,6 +1,7 @@
 package dev.trimtab.provider.akamai;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.trimtab.clock.OtherClocks;
 import dev.trimtab.contract.SampleSets;
 import dev.trimtab.core.name.ProviderId;
 import dev.trimtab.core.spec.ProviderSpec;
@@ -65,7 +66,8 @@ final class GtmAdapters extends SampleSets {
                         Map.of(),
                         new CallBudget(Integer.parseInt(all.getOrDefault("callsPerSecond", "2000"))),
                         clock,
-                        alarm -> {}),
+                        alarm -> {},
+                        new OtherClocks()),
                 all.containsKey("alwaysLook") ? Duration.ZERO : AkamaiGtmProvider.FRESH);
     }
 

@@ -1,5 +1,6 @@
 package dev.trimtab.provider.azure;
 
+import dev.trimtab.clock.OtherClocks;
 import dev.trimtab.core.name.ProviderId;
 import dev.trimtab.core.port.DnsProvider;
 import dev.trimtab.core.spec.CredentialSpec;
@@ -83,7 +84,8 @@ record AzureAdapters(Vertx vertx, FakeAzure service, InstantSource clock, Consum
         ProviderSpec spec = new ProviderSpec(
                 new ProviderId("az"), type, all.getOrDefault("zone", zone), Optional.of("principal"), all);
         AdapterDefinition definition = new AdapterDefinition(spec, credential, Optional.empty(), new TreeMap<>());
-        AdapterEnvironment environment = new AdapterEnvironment(vertx, variables, new CallBudget(1_000), clock, alarm);
+        AdapterEnvironment environment =
+                new AdapterEnvironment(vertx, variables, new CallBudget(1_000), clock, alarm, new OtherClocks());
         return profiles
                 ? new TrafficManagerProvider(definition, environment)
                 : new AzureDnsProvider(definition, environment);

@@ -1,5 +1,6 @@
 package dev.trimtab.provider.cloudflare;
 
+import dev.trimtab.clock.OtherClocks;
 import dev.trimtab.contract.SampleSets;
 import dev.trimtab.core.name.ProviderId;
 import dev.trimtab.core.spec.ProviderSpec;
@@ -37,7 +38,8 @@ final class CloudflareAdapters extends SampleSets {
 
     /** Has an ample call budget: the adapters apply their own {@code callsPerSecond}. */
     static AdapterEnvironment environment(Vertx vertx, InstantSource clock) {
-        return new AdapterEnvironment(vertx, Map.of(), new CallBudget(CALLS_PER_SECOND), clock, alarm -> {});
+        return new AdapterEnvironment(
+                vertx, Map.of(), new CallBudget(CALLS_PER_SECOND), clock, alarm -> {}, new OtherClocks());
     }
 
     private static ProviderSpec spec(String type, URI service, String... settings) {

@@ -3,6 +3,7 @@ package dev.trimtab.provider.google;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.trimtab.clock.OtherClocks;
 import dev.trimtab.core.name.ProviderId;
 import dev.trimtab.core.spec.CredentialSpec;
 import dev.trimtab.core.spec.ProviderSpec;
@@ -110,7 +111,12 @@ final class GoogleAdapters {
                         Optional.empty(),
                         new TreeMap<>()),
                 new AdapterEnvironment(
-                        vertx, variables, new CallBudget(Integer.parseInt(all.get("callsPerSecond"))), clock, alarm));
+                        vertx,
+                        variables,
+                        new CallBudget(Integer.parseInt(all.get("callsPerSecond"))),
+                        clock,
+                        alarm,
+                        new OtherClocks()));
     }
 
     /** Writes a service account's key file in Google's format. */

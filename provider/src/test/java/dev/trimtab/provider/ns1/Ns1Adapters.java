@@ -1,5 +1,6 @@
 package dev.trimtab.provider.ns1;
 
+import dev.trimtab.clock.OtherClocks;
 import dev.trimtab.contract.SampleSets;
 import dev.trimtab.core.name.ProviderId;
 import dev.trimtab.core.name.RegionId;
@@ -57,7 +58,7 @@ final class Ns1Adapters extends SampleSets {
                         new ProviderSpec(new ProviderId("ns1"), "ns1", ZONE, Optional.of("key"), all),
                         keyFile,
                         regions),
-                new AdapterEnvironment(vertx, Map.of(), new CallBudget(10_000), clock, alarm -> {}));
+                new AdapterEnvironment(vertx, Map.of(), new CallBudget(10_000), clock, alarm -> {}, new OtherClocks()));
     }
 
     static Path write(Path file, String text) {

@@ -11,6 +11,7 @@ import com.github.tomakehurst.wiremock.WireMockServer;
 import com.github.tomakehurst.wiremock.client.ResponseDefinitionBuilder;
 import com.github.tomakehurst.wiremock.core.WireMockConfiguration;
 import com.github.tomakehurst.wiremock.http.Fault;
+import dev.trimtab.clock.OtherClocks;
 import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.HostName;
 import dev.trimtab.core.name.ProviderId;
@@ -290,7 +291,8 @@ class PowerDnsFaultsTest {
                         new ProviderSpec(
                                 new ProviderId("pdns"), "powerdns", "steer.example.", Optional.empty(), settings),
                         key),
-                new AdapterEnvironment(vertx, Map.of(), new CallBudget(1), InstantSource.system(), alarm -> {}));
+                new AdapterEnvironment(
+                        vertx, Map.of(), new CallBudget(1), InstantSource.system(), alarm -> {}, new OtherClocks()));
     }
 
     private static Change change() {

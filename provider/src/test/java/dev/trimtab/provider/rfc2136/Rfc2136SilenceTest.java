@@ -2,6 +2,7 @@ package dev.trimtab.provider.rfc2136;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.trimtab.clock.OtherClocks;
 import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.HostName;
 import dev.trimtab.core.name.ProviderId;
@@ -85,9 +86,12 @@ class Rfc2136SilenceTest {
         settings.put("server", server);
         settings.put("alternates", alternates);
         settings.put("keyName", "k");
-        return new Rfc2136Provider(Definitions.withFile(
-                new ProviderSpec(new ProviderId("zone"), "rfc2136", "steer.example.", Optional.empty(), settings),
-                key));
+        return new Rfc2136Provider(
+                Definitions.withFile(
+                        new ProviderSpec(
+                                new ProviderId("zone"), "rfc2136", "steer.example.", Optional.empty(), settings),
+                        key),
+                new OtherClocks());
     }
 
     private static Change change() {

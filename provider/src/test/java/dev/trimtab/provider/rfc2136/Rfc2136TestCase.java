@@ -2,6 +2,7 @@ package dev.trimtab.provider.rfc2136;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.trimtab.clock.OtherClocks;
 import dev.trimtab.contract.DnsProviderContract;
 import dev.trimtab.contract.FreePort;
 import dev.trimtab.core.name.ProviderId;
@@ -160,8 +161,10 @@ abstract class Rfc2136TestCase extends DnsProviderContract {
                     Arrays.stream(others)
                             .map(other -> other.getAddress().getHostAddress() + ":" + other.getPort())
                             .collect(Collectors.joining(",")));
-            return new Rfc2136Provider(Definitions.withFile(
-                    new ProviderSpec(new ProviderId("zone"), "rfc2136", zone, Optional.empty(), settings), key));
+            return new Rfc2136Provider(
+                    Definitions.withFile(
+                            new ProviderSpec(new ProviderId("zone"), "rfc2136", zone, Optional.empty(), settings), key),
+                    new OtherClocks());
         } catch (IOException failed) {
             throw new IllegalStateException(failed);
         }

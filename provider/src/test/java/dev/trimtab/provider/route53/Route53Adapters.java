@@ -1,5 +1,6 @@
 package dev.trimtab.provider.route53;
 
+import dev.trimtab.clock.OtherClocks;
 import dev.trimtab.contract.SampleSets;
 import dev.trimtab.core.name.ProviderId;
 import dev.trimtab.core.spec.CredentialSpec;
@@ -61,7 +62,12 @@ final class Route53Adapters extends SampleSets {
                         Optional.empty(),
                         REGIONS),
                 new AdapterEnvironment(
-                        vertx, variables, new CallBudget(Integer.parseInt(all.get("callsPerSecond"))), clock, alarm));
+                        vertx,
+                        variables,
+                        new CallBudget(Integer.parseInt(all.get("callsPerSecond"))),
+                        clock,
+                        alarm,
+                        new OtherClocks()));
     }
 
     static Path write(Path file, AccessKey keys) {

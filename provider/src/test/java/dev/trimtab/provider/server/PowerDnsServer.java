@@ -1,5 +1,6 @@
 package dev.trimtab.provider.server;
 
+import dev.trimtab.clock.OtherClocks;
 import dev.trimtab.contract.FreePort;
 import dev.trimtab.provider.adapter.AdapterEnvironment;
 import dev.trimtab.provider.adapter.CallBudget;
@@ -155,7 +156,8 @@ public final class PowerDnsServer implements AutoCloseable {
 
     /** For adapters that use this server. */
     public AdapterEnvironment environment() {
-        return new AdapterEnvironment(vertx, Map.of(), new CallBudget(1), InstantSource.system(), alarm -> {});
+        return new AdapterEnvironment(
+                vertx, Map.of(), new CallBudget(1), InstantSource.system(), alarm -> {}, new OtherClocks());
     }
 
     public long pid() {

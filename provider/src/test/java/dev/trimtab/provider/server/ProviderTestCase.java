@@ -117,7 +117,7 @@ public abstract class ProviderTestCase<F extends FakeService<?>, P extends DnsPr
         assertThat(provider.apply(change, LONG)).isEqualTo(new WriteResult.Accepted());
         assertThat(provider.confirm(change, LONG)).isEqualTo(new Confirmation.Unsupported());
         assertThat(verified(change.wanted(), any -> before)).isInstanceOf(Verification.Diverged.class);
-        assertThat(verified(change.wanted(), held)).isEqualTo(new Verification.Converged(1));
+        assertThat(verified(change.wanted(), held)).isEqualTo(new Verification.Converged(1, 0));
     }
 
     /** Verifies at a time long after the write. */

@@ -1,5 +1,6 @@
 package dev.trimtab.provider.several;
 
+import dev.trimtab.clock.OtherClocks;
 import dev.trimtab.core.name.ProviderId;
 import dev.trimtab.core.port.DnsProvider;
 import dev.trimtab.core.spec.ProviderSpec;
@@ -37,7 +38,8 @@ final class RealServers {
         Map<String, String> settings =
                 Map.of("server", "127.0.0.1:" + server.address().getPort(), "keyName", server.keyName());
         return new Rfc2136Provider(
-                Definitions.withFile(spec(BIND, "rfc2136", settings), key(folder.resolve("bind"), server.secret())));
+                Definitions.withFile(spec(BIND, "rfc2136", settings), key(folder.resolve("bind"), server.secret())),
+                new OtherClocks());
     }
 
     private static Path key(Path file, String text) {

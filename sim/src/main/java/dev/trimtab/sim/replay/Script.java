@@ -177,11 +177,6 @@ public record Script(
         expect = List.copyOf(expect);
     }
 
-    /** Parses a duration in the notation of scripts, such as {@code 1h5m}. */
-    public static Optional<Duration> time(String text) {
-        return ScriptReader.Reading.parsed(text);
-    }
-
     /**
      * Parses a time within the script: an offset ({@code 48m}), a UTC time of day ({@code 11:48}, the first after the
      * start) or a timestamp.
