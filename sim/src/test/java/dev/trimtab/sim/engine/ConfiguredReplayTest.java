@@ -18,6 +18,11 @@ class ConfiguredReplayTest {
             "- {t: [10m, 60m], where: {target: A, probe: [http_app, http_static, http_miss, rum]}, fail: 1, ev: invented}");
 
     @Test
+    void a_replay_without_a_configuration_has_the_defaults_of_the_schema() {
+        assertThat(settings(Small.configuration(""))).isEqualTo(EngineSettings.DEFAULT);
+    }
+
+    @Test
     void a_configured_rule_blocks_a_write() {
         ReplayRun unrestricted = run(OUTAGE, settings(Small.configuration("")));
         ReplayRun restricted = run(
