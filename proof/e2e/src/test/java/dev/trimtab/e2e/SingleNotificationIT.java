@@ -95,7 +95,13 @@ class SingleNotificationIT {
             fleet.await(
                     "another controller to lead",
                     () -> IntStream.range(0, 3).filter(one -> one != leader).anyMatch(fleet::leads));
-            assertThat(fleet.json(other, "/status.json").path("state").asText()).isEqualTo("rerouted");
+            // The old leader may have died before it had moved every name.
+            fleet.await(
+                    "the status page to say that users are rerouted",
+                    () -> fleet.json(other, "/status.json")
+                            .path("state")
+                            .asText()
+                            .equals("rerouted"));
 
             fleet.vantages().forEach(vantage -> vantage.seesHealthy("edge-a"));
             fleet.await("the notification of the end", () -> types().contains("dev.trimtab.failover.ended"));
