@@ -7,6 +7,7 @@ import dev.trimtab.core.health.HealthState;
 import dev.trimtab.core.health.VantageEjection;
 import dev.trimtab.core.health.Verdict;
 import dev.trimtab.core.health.Vote;
+import dev.trimtab.core.intervention.Intervention;
 import dev.trimtab.core.observe.PhaseDurations;
 import dev.trimtab.core.plan.Plan;
 import dev.trimtab.core.plan.TargetState;
@@ -42,6 +43,10 @@ import org.jspecify.annotations.Nullable;
  * texts, durations in milliseconds, shares in basis points, an empty {@code Optional} as null, streams as lists.
  */
 final class ApiJson {
+    /** The last fields of every intervention. */
+    private static final String CLAIM = " actor=claim.actor reason=claim.reason since=claim.since until=claim.until"
+            + " overrideRules=claim.overridesRules";
+
     /** If you rename a component of one of these records, every test of the API fails until you name it here. */
     private static final ObjectMapper MAPPER = new RecordWriter()
             .as(Verdict.State.class, Enum::name)
@@ -67,6 +72,9 @@ final class ApiJson {
             .fields(DrillResults.Figure.class, "what value")
             .fields(DrillRun.Entry.class, "at sentence")
             .fields(Exposure.class, "cdn gaps beforeBp peakBp from until?")
+            .fields(Intervention.Drain.class, "id kind:drain cdn names* regions* lastResort" + CLAIM)
+            .fields(Intervention.Freeze.class, "id kind:freeze name* scope" + CLAIM)
+            .fields(Intervention.Pin.class, "id kind:pin name region* shares" + CLAIM)
             .fields(NotificationTest.Reply.class, "service accepted answer")
             .fields(PhaseDurations.class, "dnsMicros connectMicros tlsMicros firstByteMicros totalMicros")
             .fields(ProbeEvidence.ShownCertificate.class, "subject issuer notBefore notAfter names nameCount sha256")

@@ -126,7 +126,7 @@ final class InterventionRoutes {
     /** Shows the effects of an intervention. */
     JsonObject preview(Kind kind, RequestSchema.Checked body, String actor) {
         ParsedRequest parsed = parse(kind, body, actor, Optional.empty());
-        JsonObject plan = parsed.plan.json().put("intervention", InterventionJson.of(parsed.intervention()));
+        JsonObject plan = parsed.plan.json().put("intervention", ApiJson.of(parsed.intervention()));
         parsed.restored.ifPresent(name -> {
             RecordRestoration.Result.Restored records = restorable(name);
             plan.put("restored", ApiJson.list(records.records()));
@@ -299,9 +299,7 @@ final class InterventionRoutes {
         List<Intervention> all = new ArrayList<>(ports.interventions().forSteering());
         all.removeIf(one -> one.id().equals(changed.id()));
         all.add(changed);
-        return InterventionPlan.of(changed, ports.round(), all, ports)
-                .json()
-                .put("intervention", InterventionJson.of(changed));
+        return InterventionPlan.of(changed, ports.round(), all, ports).json().put("intervention", ApiJson.of(changed));
     }
 
     /** @param expected the condition that the client has for the intervention */
@@ -312,7 +310,7 @@ final class InterventionRoutes {
         Intervention ended = change(kind, known, entry(kind, "end", known, actor), expected, one -> one.endedAt(now));
         record(kind.ended, ended, "ended by " + actor, actor);
         ports.wake().run();
-        return InterventionJson.of(ended).put("state", "ended");
+        return ApiJson.of(ended).put("state", "ended");
     }
 
     /** Shows the effects of extending an intervention. */
@@ -366,7 +364,7 @@ final class InterventionRoutes {
     }
 
     private static void requireExpected(Kind kind, Intervention known, Predicate<EntityTag> expected) {
-        if (!expected.test(tag(InterventionJson.of(known)))) {
+        if (!expected.test(tag(ApiJson.of(known)))) {
             throw new ApiProblem(
                     ApiProblem.Code.PRECONDITION_FAILED,
                     kind.word() + " " + known.id() + " has changed since you read it: GET /v1/" + kind.path + "/"
@@ -391,7 +389,7 @@ final class InterventionRoutes {
                     return ports.interventions()
                             .change(
                                     known.id(),
-                                    one -> one.activeAt(now) && expected.test(tag(InterventionJson.of(one)))
+                                    one -> one.activeAt(now) && expected.test(tag(ApiJson.of(one)))
                                             ? Optional.of(change.apply(one))
                                             : Optional.empty());
                 })

@@ -57,7 +57,7 @@ final class NameExplanation {
                 .put("health", HealthJson.regions(view))
                 .put("traffic", HealthJson.traffic(round, view))
                 .put("standings", standings)
-                .put("interventions", view.interventions().stream().map(InterventionJson::of))
+                .put("interventions", view.interventions())
                 .put("decision", NameJson.decision(view.decision()))
                 .put("lastMove", view.lastMove().map(NameJson::decision))
                 .put("deliveries", NameJson.syncStatuses(view))

@@ -46,7 +46,7 @@ final class NameJson {
                 .put("changesLastHour", view.changes().size())
                 .put("regions", view.regions().stream().map(region -> region(view, region)))
                 .put("deliveries", syncStatuses(view))
-                .put("interventions", view.interventions().stream().map(InterventionJson::of))
+                .put("interventions", view.interventions())
                 .putIfPresent("errorsBp", Optional.ofNullable(errorsBp.get(spec.name())));
     }
 

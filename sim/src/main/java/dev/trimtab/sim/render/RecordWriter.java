@@ -23,6 +23,7 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -84,6 +85,7 @@ public final class RecordWriter {
      * <ul>
      *   <li>{@code since} is the result of the method with this name, and {@code cdn=target.cdn} that of other methods.
      *   <li>{@code until?} is left out when it is empty.
+     *   <li>{@code region*} is a selection, where none means all: {@code "*"}, or {@code ["*"]} for a collection.
      *   <li>{@code state:out} is always this text.
      * </ul>
      *
@@ -118,7 +120,7 @@ public final class RecordWriter {
 
     private record Field(String name, boolean optional, Function<Object, @Nullable Object> value) {
         static Field of(Class<?> type, String field) {
-            String name = field.replaceFirst("[?=:].*", "");
+            String name = field.replaceFirst("[?*=:].*", "");
             if (field.contains(":")) {
                 return new Field(name, false, record -> field.substring(name.length() + 1));
             }
@@ -141,7 +143,17 @@ public final class RecordWriter {
                         ? content
                         : method.getReturnType();
             }
+            if (field.contains("*")) {
+                return new Field(name, false, record -> orAll(follow(path, record)));
+            }
             return new Field(name, field.contains("?"), record -> follow(path, record));
+        }
+
+        private static Object orAll(@Nullable Object selected) {
+            if (selected instanceof Collection<?> several && several.isEmpty()) {
+                return List.of("*");
+            }
+            return selected == null ? "*" : selected;
         }
 
         private static @Nullable Object follow(List<Method> path, Object record) {

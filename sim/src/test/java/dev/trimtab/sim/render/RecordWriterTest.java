@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.core.name.CdnId;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -15,10 +16,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 class RecordWriterTest {
     private record Step(Instant at) {}
 
-    private record Move(CdnId cdn, Optional<Step> first, Optional<Step> last) {}
+    private record Move(CdnId cdn, Optional<Step> first, Optional<Step> last, List<String> names) {}
 
     private static final Move MOVE =
-            new Move(new CdnId("edge-a"), Optional.of(new Step(Instant.EPOCH)), Optional.empty());
+            new Move(new CdnId("edge-a"), Optional.of(new Step(Instant.EPOCH)), Optional.empty(), List.of());
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
@@ -26,6 +27,7 @@ class RecordWriterTest {
             from?=first.at           | {"from":"1970-01-01T00:00:00Z"}
             until=last.at last       | {"until":null,"last":null}
             until?=last.at last? cdn | {"cdn":"edge-a"}
+            cdn* last* names*        | {"cdn":"edge-a","last":"*","names":["*"]}
             """)
     void only_the_named_fields_are_written(String fields, String json) {
         JsonNode written =
