@@ -91,11 +91,6 @@ public final class Agent implements AutoCloseable {
     /** When the report that is currently held back should be sent. */
     private Instant heldNews = Instant.MAX;
 
-    /** An agent that does not query the resolver for the answers that users get. */
-    public Agent(VantageId vantage, VantageLink link, Prober prober, Instant started) {
-        this(vantage, link, prober, (name, type) -> new UserLookup.Result.NoAnswer(), started);
-    }
-
     /**
      * @param lookup queries this vantage's own resolver; may block
      * @param started start of this process; identifies its reporting epoch

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import dev.trimtab.agent.probe.Checks;
 import dev.trimtab.agent.probe.ProbeResultWithEvidence;
 import dev.trimtab.agent.probe.Prober;
+import dev.trimtab.agent.probe.UserLookup;
 import dev.trimtab.core.name.VantageId;
 import dev.trimtab.core.observe.Outcome;
 import dev.trimtab.core.observe.PhaseDurations;
@@ -17,6 +18,7 @@ import dev.trimtab.link.message.Assignment;
 import dev.trimtab.link.message.Check;
 import dev.trimtab.link.message.ProbeRequest;
 import dev.trimtab.link.message.Suspicion;
+import dev.trimtab.link.message.VantageLink;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -39,7 +41,7 @@ class AgentTest {
 
     @Test
     void reports_contain_all_results_and_have_increasing_numbers() {
-        try (Agent agent = new Agent(FRA, link, new FixedProber(), Instant.now())) {
+        try (Agent agent = agent(link, new FixedProber())) {
             agent.start();
             link.assign(assignment("one", Checks.http(80)));
             await().atMost(Duration.ofSeconds(30)).until(() -> link.last() instanceof Outcome.Pass);
@@ -70,7 +72,7 @@ class AgentTest {
                 .mapToObj(i -> new Check(
                         Checks.id("c" + i), one.answer(), one.probeAt(), one.request(), one.assertions(), one.detect()))
                 .toArray(Check[]::new);
-        try (Agent agent = new Agent(FRA, link, new AlternatingProber(), Instant.now())) {
+        try (Agent agent = agent(link, new AlternatingProber())) {
             agent.start();
             link.assign(assignment("many", many));
             await().atMost(Duration.ofSeconds(30)).until(() -> !link.reports.isEmpty());
@@ -106,7 +108,7 @@ class AgentTest {
     @Test
     void a_probe_that_hangs_sends_one_suspicion_before_its_timeout() {
         HangingProber hanging = new HangingProber();
-        try (Agent agent = new Agent(FRA, link, hanging, Instant.now())) {
+        try (Agent agent = agent(link, hanging)) {
             agent.start();
             link.assign(assignment("one", Checks.http(80)));
             await().atMost(Duration.ofSeconds(30)).until(() -> link.last() instanceof Outcome.Pass);
@@ -125,7 +127,7 @@ class AgentTest {
     void probes_start_while_the_first_one_hangs() {
         HangingProber hanging = new HangingProber();
         hanging.hangs = true;
-        try (Agent agent = new Agent(FRA, link, hanging, Instant.now())) {
+        try (Agent agent = agent(link, hanging)) {
             agent.start();
             link.assign(assignment("one", Checks.http(80)));
             await().atMost(Duration.ofSeconds(30)).until(() -> hanging.waiting.size() == 2);
@@ -134,7 +136,7 @@ class AgentTest {
 
     @Test
     void evidence_is_sent_for_changes_and_for_requested_probes() {
-        try (Agent agent = new Agent(FRA, link, new FixedProber(), Instant.now())) {
+        try (Agent agent = agent(link, new FixedProber())) {
             agent.start();
             link.assign(assignment("one", Checks.http(80)));
             await("the first probe of each check")
@@ -154,7 +156,7 @@ class AgentTest {
 
     @Test
     void a_failing_vendor_status_page_sends_no_suspicion() {
-        try (Agent agent = new Agent(FRA, link, new FixedProber(), Instant.now())) {
+        try (Agent agent = agent(link, new FixedProber())) {
             agent.start();
             seen = new Outcome.Fail(FailureClass.CONTENT);
             link.assign(assignment("one", Checks.as(ProbeKind.VENDOR_STATUS, Checks.http(80))));
@@ -268,5 +270,9 @@ class AgentTest {
 
         @Override
         public void close() {}
+    }
+
+    private static Agent agent(VantageLink link, Prober prober) {
+        return new Agent(FRA, link, prober, (name, type) -> new UserLookup.Result.NoAnswer(), Instant.now());
     }
 }

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import dev.trimtab.agent.probe.Checks;
 import dev.trimtab.agent.probe.ProbeResultWithEvidence;
 import dev.trimtab.agent.probe.Prober;
+import dev.trimtab.agent.probe.UserLookup;
 import dev.trimtab.core.name.VantageId;
 import dev.trimtab.core.observe.Outcome;
 import dev.trimtab.core.observe.PhaseDurations;
@@ -39,7 +40,8 @@ final class SelfTestTest {
 
     private final MemoryLink link = new MemoryLink();
     private final FakeProber prober = new FakeProber();
-    private final Agent agent = new Agent(FRA, link, prober, Instant.now());
+    private final Agent agent =
+            new Agent(FRA, link, prober, (name, type) -> new UserLookup.Result.NoAnswer(), Instant.now());
 
     @BeforeEach
     void start() {

@@ -11,8 +11,8 @@ import dev.trimtab.core.spec.FailureClass;
 import dev.trimtab.core.status.RoundView;
 import dev.trimtab.operations.fake.MemoryReplacedRecords;
 import dev.trimtab.operations.port.ReplacedRecords;
-import dev.trimtab.operations.status.ActiveProblems;
 import dev.trimtab.operations.status.AnsweredShares;
+import dev.trimtab.operations.status.RoundProblems;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -98,6 +98,6 @@ class EarlierAdoptionsTest {
     }
 
     private String status() {
-        return ActiveProblems.of(round(), List.of(), world.now).getFirst().sentence();
+        return RoundProblems.of(round(), List.of(), world.now).getFirst().sentence();
     }
 }

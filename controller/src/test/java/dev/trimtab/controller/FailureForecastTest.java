@@ -6,7 +6,7 @@ import dev.trimtab.core.event.Event;
 import dev.trimtab.core.intervention.Intervention;
 import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.Shares;
-import dev.trimtab.operations.status.BlockedFailover;
+import dev.trimtab.operations.status.RoundProblems;
 import dev.trimtab.operations.whatif.FailureForecast;
 import java.time.Duration;
 import java.time.Instant;
@@ -69,7 +69,7 @@ class FailureForecastTest {
         assertThat(forecast.destinations().getOrDefault(B, 0))
                 .isEqualTo((after.of(B) - before.of(B)) * Shares.WHOLE / before.of(A));
         assertThat(forecast.obstacles())
-                .containsExactlyInAnyOrderElementsOf(BlockedFailover.of(all.view()).stream()
+                .containsExactlyInAnyOrderElementsOf(RoundProblems.blocked(all.view()).stream()
                         .map(blocked -> blocked.blocker().why() + ".")
                         .toList());
         return forecast;

@@ -9,6 +9,7 @@ import dev.trimtab.core.records.Change;
 import dev.trimtab.core.records.Proposal;
 import dev.trimtab.core.records.ReadResult;
 import dev.trimtab.core.records.RecordSet;
+import dev.trimtab.core.records.RecordSets;
 import dev.trimtab.core.records.Snapshot;
 import dev.trimtab.core.records.WeightedAnswer;
 import dev.trimtab.core.records.WriteResult;
@@ -115,7 +116,7 @@ abstract class OtherTypesContract extends AdoptionContract {
         RecordSet both = addresses(name, 1, Shares.WHOLE);
         Answer.Addresses addresses = (Answer.Addresses) both.answers().get(0).answer();
         Answer v4 = new Answer.Addresses(List.copyOf(addresses.v4().subList(0, 1)));
-        return both.withAnswers(List.of(new WeightedAnswer(cdn(0), v4, Shares.WHOLE)));
+        return RecordSets.withAnswers(both, List.of(new WeightedAnswer(cdn(0), v4, Shares.WHOLE)));
     }
 
     private Backdoor opened() {

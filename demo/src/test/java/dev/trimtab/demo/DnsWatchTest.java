@@ -61,7 +61,7 @@ class DnsWatchTest {
         ServedZone zone = ServedZone.open(spec, folder.resolve("zone.json"), InstantSource.system());
         server = new EmbeddedDns(vertx, List.of(new InetSocketAddress("127.0.0.1", 0)), List.of(zone));
         server.start();
-        provider = new EmbeddedProvider(id, zone, server);
+        provider = new EmbeddedProvider(id, zone, server, List::of);
         watch = new DnsWatch(server.addresses().getFirst(), DemoSetup.NAME);
     }
 

@@ -7,7 +7,6 @@ import dev.trimtab.core.observe.ProbeResult;
 import dev.trimtab.core.spec.FailureClass;
 import dev.trimtab.core.spec.ProbeKind;
 import dev.trimtab.core.spec.RequestSpec;
-import dev.trimtab.dns.MachineResolvers;
 import dev.trimtab.link.message.Check;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
@@ -85,13 +84,6 @@ public final class HttpProber implements Prober {
     private final AtomicInteger sessionPort = new AtomicInteger();
 
     /** @param clock determines how many days a certificate has left */
-    public HttpProber(AllowedRanges allowed, InstantSource clock) {
-        this(
-                allowed,
-                clock,
-                new AddressLookup(MachineResolvers.CURRENT, new DnsProber(allowed, clock), Ticker.systemTicker()));
-    }
-
     HttpProber(AllowedRanges allowed, InstantSource clock, AddressLookup lookups) {
         this.allowed = allowed;
         this.clock = clock;

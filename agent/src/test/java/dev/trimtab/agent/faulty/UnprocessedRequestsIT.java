@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.trimtab.agent.probe.AllowedRanges;
 import dev.trimtab.agent.probe.Checks;
 import dev.trimtab.agent.probe.HttpProber;
+import dev.trimtab.agent.probe.HttpProbers;
 import dev.trimtab.core.observe.Outcome;
 import dev.trimtab.core.observe.ProbeResult;
 import dev.trimtab.core.spec.FailureClass;
@@ -33,7 +34,7 @@ class UnprocessedRequestsIT {
     private static final byte[] GOAWAY_BEFORE_IT = Http2Violations.frame(7, 0, 0, new byte[8]);
     private static final byte[] PAGE = Http2Violations.frame(0, 1, 1, "our home page".getBytes(StandardCharsets.UTF_8));
 
-    private static final HttpProber PROBER = new HttpProber(AllowedRanges.of("127.0.0.0/8"), InstantSource.system());
+    private static final HttpProber PROBER = HttpProbers.of(AllowedRanges.of("127.0.0.0/8"), InstantSource.system());
 
     @TempDir
     Path dir;

@@ -48,7 +48,7 @@ class CertificateRulesIT {
     private static ServerProcess nginx;
     private static int port;
 
-    private final HttpProber prober = new HttpProber(AllowedRanges.of("127.0.0.0/8"), CLOCK);
+    private final HttpProber prober = HttpProbers.of(AllowedRanges.of("127.0.0.0/8"), CLOCK);
 
     @BeforeAll
     static void start() throws Exception {

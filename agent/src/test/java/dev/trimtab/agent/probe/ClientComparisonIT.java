@@ -197,7 +197,7 @@ class ClientComparisonIT {
                                 : new Protocol[] {Protocol.HTTP1})
                 .redirects(REDIRECTS_MAX)
                 .done();
-        try (HttpProber prober = new HttpProber(AllowedRanges.of("127.0.0.0/8"), InstantSource.system())) {
+        try (HttpProber prober = HttpProbers.of(AllowedRanges.of("127.0.0.0/8"), InstantSource.system())) {
             return prober.probe(Checks.asking(request, check), ProbeResult.Turn.INTERVAL)
                     .get(90, TimeUnit.SECONDS)
                     .result();

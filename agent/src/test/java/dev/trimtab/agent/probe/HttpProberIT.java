@@ -41,7 +41,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class HttpProberIT {
     private static final Vertx VERTX = Vertx.vertx();
-    private static final HttpProber PROBER = new HttpProber(AllowedRanges.of("127.0.0.0/8"), InstantSource.system());
+    private static final HttpProber PROBER = HttpProbers.of(AllowedRanges.of("127.0.0.0/8"), InstantSource.system());
     private static final Assertion OK =
             new Assertion.Status(new TreeSet<>(Set.of(200)), FailureClass.STATUS, Severity.FAILED);
     private static final Assertion OURS = new Assertion.Body(
@@ -290,7 +290,7 @@ class HttpProberIT {
 
     @Test
     void loopback_is_refused_unless_allowed() throws Exception {
-        try (HttpProber strict = new HttpProber(AllowedRanges.PUBLIC_ONLY, InstantSource.system())) {
+        try (HttpProber strict = HttpProbers.of(AllowedRanges.PUBLIC_ONLY, InstantSource.system())) {
             ProbeResult result = strict.probe(Checks.http(1, OK), ProbeResult.Turn.INTERVAL)
                     .get(30, TimeUnit.SECONDS)
                     .result();

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Probes with {@code connection: kept}. */
 final class KeptConnectionsIT {
     private static final Vertx VERTX = Vertx.vertx();
-    private static final HttpProber PROBER = new HttpProber(AllowedRanges.of("127.0.0.0/8"), InstantSource.system());
+    private static final HttpProber PROBER = HttpProbers.of(AllowedRanges.of("127.0.0.0/8"), InstantSource.system());
     private static final String PAGE = "HTTP/1.1 200 OK\r\nContent-Length: 2\r\n\r\nok";
 
     @AfterAll

@@ -92,7 +92,7 @@ class LoopWatchIT {
     }
 
     private static HttpProber prober() {
-        return new HttpProber(AllowedRanges.of("127.0.0.0/8"), InstantSource.system());
+        return HttpProbers.of(AllowedRanges.of("127.0.0.0/8"), InstantSource.system());
     }
 
     /** Blocks a loop for a while. Returns once the loop is blocked. */

@@ -42,7 +42,7 @@ class NginxProbesIT {
     private static final Assertion OURS = new Assertion.Body(
             Optional.of("data-build=\"1234567\""), Optional.empty(), 4096, FailureClass.CONTENT, Severity.FAILED);
     private static final HttpProber PROBER =
-            new HttpProber(AllowedRanges.of("127.0.0.0/8,::1"), InstantSource.system());
+            HttpProbers.of(AllowedRanges.of("127.0.0.0/8,::1"), InstantSource.system());
 
     @TempDir
     private static Path dir;

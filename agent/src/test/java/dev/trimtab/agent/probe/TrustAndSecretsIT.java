@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Trust profiles, assertions on the certificate chain, and secret headers. */
 class TrustAndSecretsIT {
     private static final Vertx VERTX = Vertx.vertx();
-    private static final HttpProber PROBER = new HttpProber(AllowedRanges.of("127.0.0.0/8"), InstantSource.system());
+    private static final HttpProber PROBER = HttpProbers.of(AllowedRanges.of("127.0.0.0/8"), InstantSource.system());
     private static final String SECRET = "k3y-of-the-probe";
     private static final Assertion OK =
             new Assertion.Status(new TreeSet<>(Set.of(200)), FailureClass.STATUS, Severity.FAILED);

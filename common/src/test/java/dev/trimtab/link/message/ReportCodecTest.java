@@ -105,7 +105,8 @@ final class ReportCodecTest {
         assertThat(came.observations().checks())
                 .isNotSameAs(before.observations().checks());
         assertThat(kept.observations().checks()).isSameAs(before.observations().checks());
-        assertThat(came.sharing(new Report(before.vantage(), 1, 1, "another", before.observations())))
+        assertThat(came.sharing(
+                        new Report(before.vantage(), 1, 1, "another", before.observations(), Report.Control.UNKNOWN)))
                 .isSameAs(came);
     }
 

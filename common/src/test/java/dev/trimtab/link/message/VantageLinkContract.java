@@ -94,7 +94,7 @@ public abstract class VantageLinkContract {
     @Test
     public void a_report_for_an_unknown_assignment_is_not_accepted() throws InterruptedException {
         Assignment assignment = assignment(link());
-        assertThat(link().report(new Report(assignment.vantage(), 1, 2, "never", List.of())))
+        assertThat(link().report(new Report(assignment.vantage(), 1, 2, "never", List.of(), Report.Control.UNKNOWN)))
                 .isFalse();
     }
 

@@ -87,11 +87,6 @@ public final class ClusterMember implements AutoCloseable {
             others = List.copyOf(others);
         }
 
-        /** Settings with a fixed list of other members, which may be empty. */
-        public Settings(InetSocketAddress bind, List<InetSocketAddress> others, String clusterName) {
-            this(bind, Optional.empty(), others, Optional.empty(), clusterName);
-        }
-
         /** The members that should be reachable, for messages; empty for a single controller. */
         private String expected() {
             return Stream.concat(

@@ -26,7 +26,7 @@ class AssignmentSearchIT {
     @Test
     void it_is_recognised_at_once_among_few_checks_and_in_the_background_among_many() throws IOException {
         LinkedCluster link = new LinkedCluster();
-        try (ClusterMember member = ClusterMember.start(new ClusterMember.Settings(link.address, List.of(), "search"));
+        try (ClusterMember member = ClusterMember.start(MemberSettings.of(link.address, List.of(), "search"));
                 AssignmentPublisher publisher = new AssignmentPublisher(
                         member,
                         link.controller.getPrivate(),

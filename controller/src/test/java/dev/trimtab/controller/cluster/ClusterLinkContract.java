@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import dev.trimtab.agent.Agent;
 import dev.trimtab.agent.probe.ProbeResultWithEvidence;
 import dev.trimtab.agent.probe.Prober;
+import dev.trimtab.agent.probe.UserLookup;
 import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.SteeredName;
 import dev.trimtab.core.name.TargetId;
@@ -90,7 +91,8 @@ public abstract class ClusterLinkContract<L extends VantageLink> extends Vantage
         otherLink.onSuspicion(suspicion -> received.add(suspicion.target()));
         cluster.take(cluster.with(600));
         FakeProber prober = new FakeProber();
-        try (Agent agent = new Agent(LinkedCluster.FRA, link, prober, Instant.now())) {
+        try (Agent agent = new Agent(
+                LinkedCluster.FRA, link, prober, (name, type) -> new UserLookup.Result.NoAnswer(), Instant.now())) {
             agent.start();
             await().atMost(PATIENCE).until(() -> reported(outcome -> outcome instanceof Outcome.Pass) == 600);
 

@@ -87,7 +87,12 @@ final class DirectLinkIT extends ClusterLinkContract<DirectLink> {
         cluster.put("fra", sealed(cluster.fra, "fra", LinkedCluster.report(assignment, 5, 4), assignment));
         awaitRefused(Refusal.REPLAYED, 1);
         cluster.put(
-                "fra", sealed(cluster.fra, "fra", new Report(NYC, 9, 9, assignment.digest(), List.of()), assignment));
+                "fra",
+                sealed(
+                        cluster.fra,
+                        "fra",
+                        new Report(NYC, 9, 9, assignment.digest(), List.of(), Report.Control.UNKNOWN),
+                        assignment));
         awaitRefused(Refusal.OTHER_VANTAGE, 1);
         cluster.put("foreignClient", sealed(cluster.fra, "fra", LinkedCluster.report(assignment, 9, 9), assignment));
         awaitRefused(Refusal.UNKNOWN_VANTAGE, 1);
@@ -117,7 +122,12 @@ final class DirectLinkIT extends ClusterLinkContract<DirectLink> {
                     PhaseDurations.NONE,
                     "status 500"));
             Report report = new Report(
-                    FRA, 5, failed, assignment.digest(), List.of(new Observation(check.id(), tally, Duration.ZERO)));
+                    FRA,
+                    5,
+                    failed,
+                    assignment.digest(),
+                    List.of(new Observation(check.id(), tally, Duration.ZERO)),
+                    Report.Control.UNKNOWN);
             assertThat(link.report(report)).isTrue();
             awaitArrived(report);
             rounds.add(cluster.changed.size());
@@ -181,7 +191,7 @@ final class DirectLinkIT extends ClusterLinkContract<DirectLink> {
 
     @Test
     void a_port_in_use_is_reported_in_one_sentence() {
-        assertThatThrownBy(() -> ClusterMember.start(new ClusterMember.Settings(cluster.address, List.of(), "test")))
+        assertThatThrownBy(() -> ClusterMember.start(MemberSettings.of(cluster.address, List.of(), "test")))
                 .isInstanceOf(IOException.class)
                 .hasMessageStartingWith("cannot listen for the cluster on ")
                 .hasMessageContaining(Integer.toString(cluster.address.getPort()));

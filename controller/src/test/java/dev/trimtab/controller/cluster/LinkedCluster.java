@@ -79,7 +79,7 @@ public final class LinkedCluster implements AutoCloseable {
     }
 
     public void start(InstantSource clock) throws IOException {
-        member = ClusterMember.start(new ClusterMember.Settings(address, List.of(), "test"));
+        member = ClusterMember.start(MemberSettings.of(address, List.of(), "test"));
         publisher = new AssignmentPublisher(member, controller.getPrivate(), clock, () -> true, newTargets::contains);
         refusals = new Refusals(clock, new Refusals.Listener() {
             @Override
@@ -192,7 +192,8 @@ public final class LinkedCluster implements AutoCloseable {
     }
 
     public static Report report(Assignment assignment, long epoch, long sequence) {
-        return new Report(assignment.vantage(), epoch, sequence, assignment.digest(), List.of());
+        return new Report(
+                assignment.vantage(), epoch, sequence, assignment.digest(), List.of(), Report.Control.UNKNOWN);
     }
 
     public static byte[] sealed(KeyPair keys, String signer, Instant at, Report report, Assignment assignment) {

@@ -29,9 +29,8 @@ class MembersByNameIT {
         InetSocketAddress oneByName = InetSocketAddress.createUnresolved("localhost", one.getPort());
         String cluster = "by-name-" + one.getPort();
 
-        try (ClusterMember first = ClusterMember.start(new ClusterMember.Settings(one, List.of(), cluster));
-                ClusterMember second =
-                        ClusterMember.start(new ClusterMember.Settings(two, List.of(oneByName), cluster))) {
+        try (ClusterMember first = ClusterMember.start(MemberSettings.of(one, List.of(), cluster));
+                ClusterMember second = ClusterMember.start(MemberSettings.of(two, List.of(oneByName), cluster))) {
             await().atMost(Duration.ofSeconds(60)).until(() -> first.members() == 2 && second.members() == 2);
         }
     }
@@ -43,9 +42,9 @@ class MembersByNameIT {
         InetSocketAddress asConfigured = InetSocketAddress.createUnresolved("::1", one.getPort());
         String cluster = "ipv6-" + one.getPort();
 
-        try (ClusterMember first = ClusterMember.start(new ClusterMember.Settings(one, List.of(), cluster));
+        try (ClusterMember first = ClusterMember.start(MemberSettings.of(one, List.of(), cluster));
                 ClusterMember second =
-                        ClusterMember.start(new ClusterMember.Settings(free("::1"), List.of(asConfigured), cluster))) {
+                        ClusterMember.start(MemberSettings.of(free("::1"), List.of(asConfigured), cluster))) {
             await().atMost(Duration.ofSeconds(60)).until(() -> first.members() == 2 && second.members() == 2);
         }
     }
@@ -64,7 +63,7 @@ class MembersByNameIT {
 
         try (ClusterMember first = ClusterMember.start(everywhere);
                 ClusterMember second =
-                        ClusterMember.start(new ClusterMember.Settings(free(ELSEWHERE), List.of(reachedAt), cluster))) {
+                        ClusterMember.start(MemberSettings.of(free(ELSEWHERE), List.of(reachedAt), cluster))) {
             await().atMost(Duration.ofSeconds(60)).until(() -> first.members() == 2 && second.members() == 2);
             assertThat(second.others()).containsExactly(reachedAt);
         }
@@ -83,8 +82,8 @@ class MembersByNameIT {
                 folder,
                 cluster,
                 one.getPort(),
-                () -> ClusterMember.start(new ClusterMember.Settings(two, List.of(one), cluster)),
-                () -> ClusterMember.start(new ClusterMember.Settings(one, List.of(), cluster)));
+                () -> ClusterMember.start(MemberSettings.of(two, List.of(one), cluster)),
+                () -> ClusterMember.start(MemberSettings.of(one, List.of(), cluster)));
     }
 
     private static InetSocketAddress free(String address) throws IOException {

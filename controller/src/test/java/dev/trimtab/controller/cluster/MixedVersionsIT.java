@@ -38,14 +38,14 @@ class MixedVersionsIT {
         String name = "mixed-" + ports.get(0).getPort();
         LinkedCluster link = new LinkedCluster();
         Spec spec = withSorryPage(link.spec);
-        try (ClusterMember member = ClusterMember.start(new ClusterMember.Settings(ports.get(0), ports, name));
+        try (ClusterMember member = ClusterMember.start(MemberSettings.of(ports.get(0), ports, name));
                 AssignmentPublisher publisher = new AssignmentPublisher(
                         member, link.controller.getPrivate(), InstantSource.system(), () -> true, target -> false)) {
             publisher.take(spec);
             Assignment complete = assignment(link, publisher);
             assertThat(cdns(complete)).contains(SORRY);
 
-            HazelcastInstance first = firstVersion(new ClusterMember.Settings(ports.get(1), ports, name));
+            HazelcastInstance first = firstVersion(MemberSettings.of(ports.get(1), ports, name));
             try {
                 await().atMost(PATIENCE).until(() -> member.members() == 2);
                 publisher.watchVersions();

@@ -46,7 +46,7 @@ final class SinglePublisherIT {
 
         Controller(List<InetSocketAddress> ports, int number, ClusterMac mac, LinkedCluster link, Spec spec)
                 throws IOException {
-            member = ClusterMember.start(new ClusterMember.Settings(
+            member = ClusterMember.start(MemberSettings.of(
                     ports.get(number), ports, "speaks-" + ports.get(0).getPort()));
             peers = new PeerControllers(member, mac, List::of, leads::get, new VantageAddresses(), clocks);
             publisher = new AssignmentPublisher(

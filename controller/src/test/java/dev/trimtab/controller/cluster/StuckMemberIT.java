@@ -23,7 +23,7 @@ class StuckMemberIT {
     void a_member_whose_calls_do_not_end_is_restarted() throws IOException {
         InetSocketAddress address = new InetSocketAddress(InetAddress.getByName("127.0.0.1"), FreePort.any());
         try (ClusterMember member =
-                ClusterMember.start(new ClusterMember.Settings(address, List.of(), "stuck-" + address.getPort()))) {
+                ClusterMember.start(MemberSettings.of(address, List.of(), "stuck-" + address.getPort()))) {
             member.reports().set("fra", new byte[] {1});
             EntryProcessor<String, byte[], Boolean> busy = entry -> waited();
             member.reports().submitToKey("fra", busy);

@@ -94,7 +94,7 @@ final class ZoneShareIT {
             providers.take(spec());
             List<InetSocketAddress> others = new ArrayList<>(ports);
             others.remove(number);
-            member = ClusterMember.start(new ClusterMember.Settings(
+            member = ClusterMember.start(MemberSettings.of(
                     ports.get(number), others, "zones-" + ports.get(0).getPort()));
             ClusterMac mac = ClusterMac.read(keys);
             share = new ClusterZoneSync(member, mac, OWNER, troubles, providers::zones);

@@ -137,7 +137,7 @@ final class GatewayIT {
     void a_stolen_identity_can_report_only_for_its_own_vantage() throws Exception {
         try (RawClient thief = RawClient.connect(port, fra)) {
             Assignment assignment = assignment(thief);
-            Report ofNyc = new Report(LinkedCluster.NYC, 9, 9, assignment.digest(), List.of());
+            Report ofNyc = new Report(LinkedCluster.NYC, 9, 9, assignment.digest(), List.of(), Report.Control.UNKNOWN);
 
             refused(thief, sealed(cluster.fra, "fra", Instant.now(), ofNyc, assignment), Refusal.OTHER_VANTAGE);
             refused(thief, sealed(cluster.fra, "nyc", Instant.now(), ofNyc, assignment), Refusal.OTHER_VANTAGE);

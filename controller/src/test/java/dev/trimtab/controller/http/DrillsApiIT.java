@@ -46,7 +46,7 @@ class DrillsApiIT extends AgainstRunningApi {
                 Map.of(RegionId.DEFAULT, new Shares(new TreeMap<>(Map.of(Rounds.EAST, 5_000, Rounds.WEST, 5_000)))));
         TreeMap<RegionId, Shares> during =
                 new TreeMap<>(Map.of(RegionId.DEFAULT, new Shares(new TreeMap<>(Map.of(Rounds.EAST, 10_000)))));
-        api.shadow.set(new ShadowDrill.Shown(
+        api.shadow.set(RunningApi.completedShadow(
                 List.of(new ShadowDrill.TimedEvent(Duration.ofSeconds(4), "west is UNHEALTHY")),
                 before,
                 during,
@@ -75,7 +75,7 @@ class DrillsApiIT extends AgainstRunningApi {
         String body = "{\"kind\":\"tabletop\",\"name\":\"www.steer.example.com\",\"cdn\":\"west\","
                 + "\"incident\":\"fastly-2021-06-08\",\"reason\":\"yearly\"}";
         Optional<Duration> soon = Optional.of(Duration.ofSeconds(5));
-        api.shadow.set(new ShadowDrill.Shown(List.of(), new TreeMap<>(), new TreeMap<>(), soon, soon));
+        api.shadow.set(RunningApi.completedShadow(List.of(), new TreeMap<>(), new TreeMap<>(), soon, soon));
 
         HttpResponse<String> unknown = send("POST", "/v1/drill-runs", body.replace("06-08", "06-09"));
 

@@ -7,7 +7,6 @@ import dev.trimtab.controller.http.ApiPorts.ApiConfiguration;
 import dev.trimtab.core.event.Event;
 import dev.trimtab.core.intervention.Intervention;
 import dev.trimtab.core.name.RegionId;
-import dev.trimtab.sim.shadow.ShadowDrill;
 import dev.trimtab.store.Store;
 import java.net.URI;
 import java.net.http.HttpRequest;
@@ -134,7 +133,7 @@ class RepeatedRequestsIT extends AgainstRunningApi {
 
     @Test
     void a_repeated_drill_is_one_drill() throws Exception {
-        api.shadow.set(new ShadowDrill.Shown(
+        api.shadow.set(RunningApi.completedShadow(
                 List.of(),
                 new TreeMap<>(Map.of(RegionId.DEFAULT, Rounds.shares(5_000, 5_000))),
                 new TreeMap<>(Map.of(RegionId.DEFAULT, Rounds.shares(10_000, 0))),

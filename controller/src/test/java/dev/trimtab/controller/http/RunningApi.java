@@ -16,6 +16,8 @@ import dev.trimtab.core.event.Event;
 import dev.trimtab.core.intervention.Intervention;
 import dev.trimtab.core.name.HostName;
 import dev.trimtab.core.name.ProviderId;
+import dev.trimtab.core.name.RegionId;
+import dev.trimtab.core.name.Shares;
 import dev.trimtab.core.name.SteeredName;
 import dev.trimtab.core.name.TargetId;
 import dev.trimtab.core.plan.Plan;
@@ -27,6 +29,7 @@ import dev.trimtab.http.Proxies;
 import dev.trimtab.link.TlsFiles;
 import dev.trimtab.link.message.ProbeRequest;
 import dev.trimtab.link.message.TargetSample;
+import dev.trimtab.operations.drill.DrillOutcome;
 import dev.trimtab.operations.fake.MemoryAudit;
 import dev.trimtab.operations.fake.MemoryDrills;
 import dev.trimtab.operations.fake.MemoryInterventions;
@@ -47,6 +50,7 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -460,5 +464,17 @@ public final class RunningApi implements AutoCloseable {
         server.close();
         signIn.close();
         vertx.close().toCompletionStage().toCompletableFuture().join();
+    }
+
+    /** A completed shadow drill without a verdict. */
+    static ShadowDrill.Shown completedShadow(
+            List<ShadowDrill.TimedEvent> events,
+            SortedMap<RegionId, Shares> before,
+            SortedMap<RegionId, Shares> during,
+            Optional<Duration> moved,
+            Optional<Duration> restored) {
+        DrillOutcome outcome = new DrillOutcome(DrillOutcome.By.COMPLETED, "the copy moved users away");
+        return new ShadowDrill.Shown(
+                events, before, during, moved, restored, Optional.empty(), Optional.empty(), outcome);
     }
 }

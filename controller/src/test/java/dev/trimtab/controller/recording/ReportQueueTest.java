@@ -82,7 +82,7 @@ final class ReportQueueTest {
     }
 
     private static Report report(int number) {
-        return new Report(new VantageId("fra"), 1, number, "none", List.of());
+        return new Report(new VantageId("fra"), 1, number, "none", List.of(), Report.Control.UNKNOWN);
     }
 
     private static Instant at(int number) {

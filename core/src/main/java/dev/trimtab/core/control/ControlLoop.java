@@ -101,11 +101,6 @@ public final class ControlLoop {
         return configured == null ? ProviderRecords.NONE : synchronizer.records(name, configured.providers());
     }
 
-    /** Runs one round without drills. */
-    public RoundView runOnce(Instant now) {
-        return runOnce(now, List.of());
-    }
-
     /**
      * Runs one round.
      *

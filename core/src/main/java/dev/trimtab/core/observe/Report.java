@@ -41,11 +41,6 @@ public record Report(
         this(vantage, epoch, sequence, assignment, ReportLines.of(observations), control, ResolverView.NONE);
     }
 
-    /** A report without a control group. */
-    public Report(VantageId vantage, long epoch, long sequence, String assignment, List<Observation> observations) {
-        this(vantage, epoch, sequence, assignment, observations, Control.UNKNOWN);
-    }
-
     /** Whether this report is newer than another one of the same vantage. */
     public boolean newerThan(Report other) {
         return epoch > other.epoch || (epoch == other.epoch && sequence > other.sequence);

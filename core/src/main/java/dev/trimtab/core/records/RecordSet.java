@@ -120,11 +120,6 @@ public record RecordSet(
                 && regional.equals(other.regional);
     }
 
-    /** The same record set with other answers for {@code default}. */
-    public RecordSet withAnswers(List<WeightedAnswer> expressed) {
-        return new RecordSet(name, type, ttl, expressed, regional, mark);
-    }
-
     /** The same record set with another TTL. */
     public RecordSet withTtl(Duration held) {
         return new RecordSet(name, type, held, answers, regional, mark);

@@ -15,6 +15,7 @@ import dev.trimtab.core.records.Change;
 import dev.trimtab.core.records.Generation;
 import dev.trimtab.core.records.Proposal;
 import dev.trimtab.core.records.RecordSet;
+import dev.trimtab.core.records.RecordSets;
 import dev.trimtab.core.records.Snapshot;
 import dev.trimtab.core.records.WeightedAnswer;
 import dev.trimtab.core.spec.Answer;
@@ -602,7 +603,7 @@ class ForeignWriterTest {
     private void overwrite(List<WeightedAnswer> answers) {
         Snapshot held = world.provider.look(World.WWW);
         RecordSet ours = world.view().syncStatuses().get(World.DNS).held().orElseThrow();
-        RecordSet theirs = ours.withAnswers(answers);
+        RecordSet theirs = RecordSets.withAnswers(ours, answers);
         Proposal proposal = world.provider.plan(theirs, held);
         if (proposal instanceof Proposal.Write(Change change)) {
             world.provider.apply(change, Duration.ofSeconds(1));

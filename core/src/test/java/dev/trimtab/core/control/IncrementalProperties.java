@@ -52,13 +52,13 @@ class IncrementalProperties {
             SortedMap<SteeredName, NameView> before = new TreeMap<>();
             for (int round = 0; round < ROUNDS; round++) {
                 course.step();
-                RoundView view = course.lazy.loop.runOnce(course.now);
+                RoundView view = course.lazy.loop.runOnce(course.now, List.of());
                 before.forEach((name, seen) -> rested.addAndGet(view.names().get(name) == seen ? 1 : 0));
                 before.putAll(view.names());
                 view.names().values().forEach(seen -> met.add(seen.decision().disposition()));
                 SortedMap<SteeredName, Decided> lazy = decided(view);
                 course.thorough.loop.processAll();
-                SortedMap<SteeredName, Decided> thorough = decided(course.thorough.loop.runOnce(course.now));
+                SortedMap<SteeredName, Decided> thorough = decided(course.thorough.loop.runOnce(course.now, List.of()));
                 assertThat(lazy).as("round " + round + " at " + course.now).isEqualTo(thorough);
             }
         });
@@ -81,9 +81,9 @@ class IncrementalProperties {
                     course.outageOrIntervention();
                     course.reportAll();
                 }
-                RoundView lazy = course.lazy.loop.runOnce(course.now);
+                RoundView lazy = course.lazy.loop.runOnce(course.now, List.of());
                 course.thorough.loop.processAll();
-                RoundView thorough = course.thorough.loop.runOnce(course.now);
+                RoundView thorough = course.thorough.loop.runOnce(course.now, List.of());
 
                 assertThat(decided(lazy)).as("at " + course.now).isEqualTo(decided(thorough));
                 assertThat(reasons(lazy)).as("at " + course.now).isEqualTo(reasons(thorough));
@@ -110,7 +110,8 @@ class IncrementalProperties {
         for (int round = 0; round < 20; round++) {
             course.pass(Duration.ofMillis(500));
             course.reportAll();
-            views.addFirst(course.lazy.loop.runOnce(course.now).names().get(Course.name(0)));
+            views.addFirst(
+                    course.lazy.loop.runOnce(course.now, List.of()).names().get(Course.name(0)));
         }
 
         Decision last = views.get(0).decision();
@@ -129,9 +130,9 @@ class IncrementalProperties {
             for (int round = 0; round < ROUNDS; round++) {
                 course.step();
                 SortedMap<SteeredName, NameView> alone =
-                        course.lazy.loop.runOnce(course.now).names();
+                        course.lazy.loop.runOnce(course.now, List.of()).names();
                 SortedMap<SteeredName, NameView> shared =
-                        course.shared.loop.runOnce(course.now).names();
+                        course.shared.loop.runOnce(course.now, List.of()).names();
                 assertThat(shared.keySet()).isEqualTo(alone.keySet());
                 shared.forEach((name, view) ->
                         assertThat(seen(view)).as(name + " at " + course.now).isEqualTo(seen(alone.get(name))));
@@ -170,7 +171,7 @@ class IncrementalProperties {
         course.reportAll();
         course.pass(Duration.ofMillis(500));
         course.reportAll();
-        RoundView after = course.lazy.loop.runOnce(course.now);
+        RoundView after = course.lazy.loop.runOnce(course.now, List.of());
 
         assertThat(after.names().get(Course.name(0))).isNotSameAs(before.names().get(Course.name(0)));
         long same = after.names().keySet().stream()
@@ -179,7 +180,7 @@ class IncrementalProperties {
         assertThat(same).isGreaterThanOrEqualTo(Course.NAMES - 2);
 
         course.pass(Duration.ofMillis(1));
-        RoundView idle = course.lazy.loop.runOnce(course.now);
+        RoundView idle = course.lazy.loop.runOnce(course.now, List.of());
         assertThat(idle.names().get(Course.name(Course.NAMES - 1)))
                 .isSameAs(after.names().get(Course.name(Course.NAMES - 1)));
     }
@@ -189,10 +190,10 @@ class IncrementalProperties {
     void a_drain_of_one_name_causes_no_processing_of_others() {
         Course course = settled();
         course.pass(Duration.ofMillis(1));
-        RoundView before = course.lazy.loop.runOnce(course.now);
+        RoundView before = course.lazy.loop.runOnce(course.now, List.of());
         course.drain(new TargetId(Course.name(0), A));
         course.pass(Duration.ofMillis(1));
-        RoundView after = course.lazy.loop.runOnce(course.now);
+        RoundView after = course.lazy.loop.runOnce(course.now, List.of());
 
         assertThat(after.names().get(Course.name(0)).interventions()).hasSize(1);
         assertThat(after.names().keySet().stream()
@@ -209,7 +210,7 @@ class IncrementalProperties {
         for (int round = 0; round < 40; round++) {
             course.pass(Duration.ofMillis(500));
             course.reportAll();
-            course.lazy.loop.runOnce(course.now);
+            course.lazy.loop.runOnce(course.now, List.of());
         }
         return course;
     }

@@ -15,6 +15,7 @@ import dev.trimtab.core.port.Leadership;
 import dev.trimtab.core.records.Capabilities;
 import dev.trimtab.core.records.Change;
 import dev.trimtab.core.records.RecordSet;
+import dev.trimtab.core.records.RecordSets;
 import dev.trimtab.core.spec.Automation;
 import dev.trimtab.core.spec.FailureClass;
 import dev.trimtab.core.status.NameView;
@@ -208,10 +209,10 @@ class LeaderChangeTest {
             if (now.toEpochMilli() % 1_000 == 250) {
                 loop.recordsChanged(WWW);
             }
-            loop.runOnce(now);
+            loop.runOnce(now, List.of());
         });
         world.run(Duration.ofSeconds(5));
-        world.running((loop, interventions, events) -> loop::runOnce);
+        world.running((loop, interventions, events) -> at -> loop.runOnce(at, List.of()));
 
         int calls = world.provider.calls();
         world.run(Duration.ofSeconds(20));
@@ -283,7 +284,7 @@ class LeaderChangeTest {
         world.fail(A, FailureClass.STATUS);
         world.run(Duration.ofSeconds(8));
         world.leadership.lose();
-        RecordSet edited = world.provider.applied().getLast().withAnswers(first.answers());
+        RecordSet edited = RecordSets.withAnswers(world.provider.applied().getLast(), first.answers());
         world.provider.apply(new Change(edited, world.provider.look(WWW), List.of("drift")), Duration.ofSeconds(3));
         world.run(Duration.ofMinutes(5));
         assertThat(drifts(world)).hasSize(1);

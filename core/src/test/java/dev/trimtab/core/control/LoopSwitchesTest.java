@@ -114,7 +114,7 @@ class LoopSwitchesTest {
         world.provider.apply(adoption.change(), Priority.ORDINARY, Duration.ofSeconds(1));
 
         world.loop().recordsChanged(WWW);
-        world.loop().runOnce(world.now);
+        world.loop().runOnce(world.now, List.of());
 
         assertThat(world.view().syncStatuses().get(World.DNS).state()).isEqualTo(SyncStatus.State.IN_SYNC);
     }

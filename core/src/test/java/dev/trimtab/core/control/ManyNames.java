@@ -94,7 +94,7 @@ public abstract class ManyNames {
         while (now.isBefore(end)) {
             probe();
             for (int quarter = 0; quarter < 4; quarter++) {
-                running.runOnce(now);
+                running.runOnce(now, List.of());
                 now = now.plusMillis(250);
             }
         }
@@ -126,7 +126,9 @@ public abstract class ManyNames {
                     seen.add(new Observation(check, tally, Duration.ZERO));
                 }
             }
-            reports.put(vantage, new ReceivedReport(new Report(vantage, 1, sequence, "digest", seen), now));
+            reports.put(
+                    vantage,
+                    new ReceivedReport(new Report(vantage, 1, sequence, "digest", seen, Report.Control.UNKNOWN), now));
         }
     }
 

@@ -27,6 +27,7 @@ import dev.trimtab.core.records.Generation;
 import dev.trimtab.core.records.Proposal;
 import dev.trimtab.core.records.Publication;
 import dev.trimtab.core.records.RecordSet;
+import dev.trimtab.core.records.RecordSets;
 import dev.trimtab.core.records.Snapshot;
 import dev.trimtab.core.records.WeightedAnswer;
 import dev.trimtab.core.records.WriteResult;
@@ -165,8 +166,8 @@ class ProviderAcceptanceTest {
         assertThat(new Change(elsewhere, absent, List.of()).violation(wanted, FakeDnsProvider.EXACT))
                 .hasValueSatisfying(
                         message -> assertThat(message).contains("own answers for regions [eu], the plan for []"));
-        RecordSet strange = wanted.withAnswers(
-                List.of(new WeightedAnswer(A, new Answer.Cname(new HostName("x.example.net")), Shares.WHOLE)));
+        RecordSet strange = RecordSets.withAnswers(
+                wanted, List.of(new WeightedAnswer(A, new Answer.Cname(new HostName("x.example.net")), Shares.WHOLE)));
         assertThat(new Change(strange, absent, List.of()).violation(wanted, FakeDnsProvider.EXACT))
                 .hasValueSatisfying(message -> assertThat(message).contains("x.example.net"));
     }

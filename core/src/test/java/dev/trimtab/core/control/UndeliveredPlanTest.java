@@ -298,11 +298,13 @@ class UndeliveredPlanTest {
         configure(UnaryOperator.identity());
         world.besideOnOneDisk().run(Duration.ofSeconds(10));
         // Only the leader runs, until it has written the failover.
-        world.running((loop, interventions, events) -> loop.equals(world.loop()) ? loop::runOnce : now -> {});
+        world.running((loop, interventions, events) ->
+                loop.equals(world.loop()) ? at -> loop.runOnce(at, List.of()) : now -> {});
         world.fail(A, FailureClass.STATUS);
         world.run(Duration.ofSeconds(5));
         world.provider.condition(Condition.UNREACHABLE);
-        world.running((loop, interventions, events) -> loop::runOnce).run(Duration.ofSeconds(5));
+        world.running((loop, interventions, events) -> at -> loop.runOnce(at, List.of()))
+                .run(Duration.ofSeconds(5));
 
         world.leadership.lose();
         world.otherLeadership.lead(2);

@@ -7,6 +7,7 @@ import dev.trimtab.core.health.Verdict;
 import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.spec.FailureClass;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -53,7 +54,7 @@ class UnseenOutageTest {
             world.repair(A);
             world.run(Duration.ofSeconds(4));
         }
-        world.running((loop, interventions, events) -> loop::runOnce);
+        world.running((loop, interventions, events) -> at -> loop.runOnce(at, List.of()));
         world.run(Duration.ofSeconds(1));
 
         Verdict verdict =
@@ -74,6 +75,6 @@ class UnseenOutageTest {
         world.run(Duration.ofSeconds(unseenSeconds));
         world.repair(A);
         world.run(Duration.ofSeconds(8));
-        world.running((loop, interventions, events) -> loop::runOnce);
+        world.running((loop, interventions, events) -> at -> loop.runOnce(at, List.of()));
     }
 }

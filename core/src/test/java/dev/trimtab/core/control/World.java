@@ -136,7 +136,7 @@ public final class World {
     private Spec spec;
     private ControlLoop loop;
     private Consumer<Instant> round;
-    private Rounds rounds = (running, interventions, events) -> running::runOnce;
+    private Rounds rounds = (running, interventions, events) -> at -> running.runOnce(at, List.of());
     private long sequence;
     private String owner = OWNER;
     private Optional<ControlLoop> other = Optional.empty();

@@ -211,7 +211,7 @@ class JudgingSwitchesTest {
         List<Observation> lines = report.observations().stream()
                 .map(line -> new Observation(line.check(), change.apply(line.tally()), Duration.ZERO))
                 .toList();
-        return new Report(report.vantage(), epoch, sequence, report.assignment(), lines);
+        return new Report(report.vantage(), epoch, sequence, report.assignment(), lines, Report.Control.UNKNOWN);
     }
 
     private static CheckTally passed(CheckTally tally) {

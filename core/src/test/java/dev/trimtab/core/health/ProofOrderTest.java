@@ -150,7 +150,7 @@ class ProofOrderTest {
         List<Observation> lines = List.of(
                 new Observation(check(A), a, Duration.ofMillis(madeAt - aEnded)),
                 new Observation(check(B), b, Duration.ofMillis(madeAt - bEnded)));
-        Report report = new Report(VANTAGE.id(), 1, ++sequence, "digest", lines);
+        Report report = new Report(VANTAGE.id(), 1, ++sequence, "digest", lines, Report.Control.UNKNOWN);
         Instant now = Instant.ofEpochMilli(arrivedAt);
         state = state == null
                 ? VantageState.first(VANTAGE, LAYOUT, report, arrivedAt, now)

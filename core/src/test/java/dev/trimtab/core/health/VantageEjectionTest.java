@@ -254,7 +254,10 @@ class VantageEjectionTest {
         scene.run(Duration.ofMinutes(10));
         for (long later : List.of(-1L, 1L)) {
             Report of = scene.report(0);
-            scene.deliver(0, new Report(of.vantage(), of.epoch() + later, 1, of.assignment(), List.of()));
+            scene.deliver(
+                    0,
+                    new Report(
+                            of.vantage(), of.epoch() + later, 1, of.assignment(), List.of(), Report.Control.UNKNOWN));
             scene.evaluate();
             assertThat(scene.of(A).votes()).extracting(Vote::vantage).doesNotContain(vantage(0));
 

@@ -221,10 +221,6 @@ public final class ZoneView {
         return serial;
     }
 
-    ZoneData.Memory memory() {
-        return memory;
-    }
-
     ZoneRecordSet held(SteeredName name) {
         return held.getOrDefault(name, ZoneRecordSet.none(name));
     }

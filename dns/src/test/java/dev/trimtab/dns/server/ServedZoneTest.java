@@ -73,7 +73,7 @@ class ServedZoneTest {
 
         ServedZone again = open("a");
         assertThat(again.held(WWW).generation()).isEqualTo(new Generation(1, 2));
-        assertThat(again.view().memory()).isEqualTo(ZoneData.Memory.WHOLE);
+        assertThat(again.view().mayLackNames()).isFalse();
         put(again, WWW, new Generation(1, 3));
         assertThat(open("a").held(WWW).generation()).isEqualTo(new Generation(1, 3));
     }
@@ -88,7 +88,7 @@ class ServedZoneTest {
 
         ServedZone again = open("a");
         assertThat(again.held(WWW).generation()).isEqualTo(new Generation(1, 1));
-        assertThat(again.view().memory()).isEqualTo(ZoneData.Memory.LOST);
+        assertThat(again.view().mayLackNames()).isTrue();
         put(again, WWW, new Generation(1, 3));
         assertThat(folder.resolve("a.json.journal.unreadable-1")).content().isEqualTo("nonsense\n" + text);
     }
@@ -109,19 +109,28 @@ class ServedZoneTest {
         ServedZone third = open("a");
         assertThat(third.held(WWW).generation()).isEqualTo(new Generation(1, 2));
         assertThat(third.held(shop).generation()).isEqualTo(new Generation(1, 3));
-        assertThat(third.view().memory()).isEqualTo(ZoneData.Memory.LOST);
+        assertThat(third.view().mayLackNames()).isTrue();
     }
 
     @Test
     void lost_names_are_not_answered_as_absent_after_later_restarts() throws IOException {
         Files.writeString(folder.resolve("a.json"), "{\"format\":2,\"zo");
-        assertThat(open("a").view().memory()).isEqualTo(ZoneData.Memory.LOST);
+        // The first start writes no name.
+        open("a");
         ServedZone second = open("a");
-        assertThat(second.view().memory()).as("nothing written since").isEqualTo(ZoneData.Memory.LOST);
         for (int i = 1; i <= 300; i++) {
             put(second, WWW, new Generation(1, i));
         }
-        assertThat(open("a").view().memory()).as("one name written").isEqualTo(ZoneData.Memory.LOST);
+        assertThat(second.view().mayLackNames()).as("second start").isTrue();
+        assertThat(open("a").view().mayLackNames()).as("third start").isTrue();
+    }
+
+    @Test
+    void lost_names_are_not_answered_as_absent_after_a_write() throws IOException {
+        Files.writeString(folder.resolve("a.json"), "{\"format\":2,\"zo");
+        ServedZone first = open("a");
+        put(first, WWW, new Generation(1, 1));
+        assertThat(first.view().mayLackNames()).isTrue();
     }
 
     @Test

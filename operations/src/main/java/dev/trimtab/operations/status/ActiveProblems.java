@@ -51,14 +51,10 @@ public final class ActiveProblems {
     }
 
     /**
+     * @param impacts of this round, which the caller also needs for other answers
      * @param events foreign writes ({@link ActiveAlerts#foreign}) of the last {@link ActiveAlerts#WRITTEN_OVER}
      * @return the most urgent first
      */
-    public static List<ActiveProblem> of(RoundView round, List<Event> events, Instant now) {
-        return of(round, new Impacts(round), events, now);
-    }
-
-    /** @param impacts of this round, which the caller also needs for other answers */
     public static List<ActiveProblem> of(RoundView round, Impacts impacts, List<Event> events, Instant now) {
         ActiveProblems problems = new ActiveProblems(round);
         problems.controlLoop(now);

@@ -75,12 +75,11 @@ public record BlockedFailover(
         cdns = Collections.unmodifiableSortedSet(new TreeSet<>(cdns));
     }
 
-    /** All blocked failovers after a round, the most urgent first. */
-    public static List<BlockedFailover> of(RoundView round) {
-        return of(round, round.names().values());
-    }
-
-    /** @param impacts of this round */
+    /**
+     * All blocked failovers after a round, the most urgent first.
+     *
+     * @param impacts of this round
+     */
     public static List<BlockedFailover> of(RoundView round, Impacts impacts) {
         return of(round, held(round, round.names().values(), impacts));
     }
@@ -107,7 +106,7 @@ public record BlockedFailover(
     /** A name and region whose users cannot leave a failing target, and what keeps them there. */
     public record Place(SteeredName name, RegionId region, Blocker.Kind blocker) {}
 
-    /** The same as {@link #of(RoundView)}, without combining names. */
+    /** The same as {@link #of(RoundView, Impacts)}, without combining names. */
     public static List<Place> places(RoundView round) {
         return held(round, round.names().values(), new Impacts(round)).stream()
                 .map(one -> new Place(

@@ -17,7 +17,7 @@ import dev.trimtab.operations.drill.DrillRun;
 import dev.trimtab.operations.drill.DrillRun.Stage;
 import dev.trimtab.operations.status.ActiveAlerts;
 import dev.trimtab.operations.status.ActiveProblem;
-import dev.trimtab.operations.status.ActiveProblems;
+import dev.trimtab.operations.status.RoundProblems;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -40,7 +40,7 @@ class DrillEndTest {
 
     @Test
     void the_drain_of_a_drill_has_the_runbook_of_drills() {
-        assertThat(ActiveProblems.of(drilled.round(), List.of(), world.now))
+        assertThat(RoundProblems.of(drilled.round(), List.of(), world.now))
                 .filteredOn(problem -> problem.type() == ActiveProblem.Type.INTERVENTION)
                 .extracting(ActiveProblem::runbook)
                 .containsExactly("drill");

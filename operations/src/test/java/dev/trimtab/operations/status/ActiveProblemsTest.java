@@ -34,7 +34,7 @@ class ActiveProblemsTest {
     }
 
     private List<ActiveProblem> problems(RoundView round) {
-        return ActiveProblems.of(round, List.of(), world.now);
+        return RoundProblems.of(round, List.of(), world.now);
     }
 
     private RoundView round() {
@@ -164,7 +164,7 @@ class ActiveProblemsTest {
         world.provider.putForeign(WWW, "www CNAME by-hand.example.net");
         world.run(Duration.ofMinutes(5));
 
-        assertThat(ActiveProblems.of(round(), world.events, world.now))
+        assertThat(RoundProblems.of(round(), world.events, world.now))
                 .extracting(ActiveProblem::type)
                 .containsExactly(Type.INTERVENTION);
     }
@@ -228,11 +228,10 @@ class ActiveProblemsTest {
         world.run(Duration.ofMinutes(1));
         RoundView last = round();
 
-        assertThat(ActiveProblems.of(last, List.of(), last.at().plusSeconds(16))
+        assertThat(RoundProblems.of(last, List.of(), last.at().plusSeconds(16))
                         .getFirst()
                         .type())
                 .isEqualTo(Type.CONTROL_LOOP_STOPPED);
-        assertThat(ActiveProblems.of(last, List.of(), last.at().plusSeconds(15)))
-                .isEmpty();
+        assertThat(RoundProblems.of(last, List.of(), last.at().plusSeconds(15))).isEmpty();
     }
 }

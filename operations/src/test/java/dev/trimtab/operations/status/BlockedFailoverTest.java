@@ -52,7 +52,8 @@ class BlockedFailoverTest {
     private BlockedFailover afterTenSeconds() {
         world.fail(A, FailureClass.STATUS);
         world.run(Duration.ofSeconds(10));
-        List<BlockedFailover> blocked = BlockedFailover.of(world.loop().view().orElseThrow());
+        List<BlockedFailover> blocked =
+                RoundProblems.blocked(world.loop().view().orElseThrow());
         assertThat(blocked).hasSize(1);
         return blocked.getFirst();
     }
@@ -103,7 +104,7 @@ class BlockedFailoverTest {
 
         world.interventions().end("f1", world.now);
         world.run(Duration.ofSeconds(3));
-        assertThat(BlockedFailover.of(world.loop().view().orElseThrow())).isEmpty();
+        assertThat(RoundProblems.blocked(world.loop().view().orElseThrow())).isEmpty();
         world.run(Duration.ofMinutes(5));
         assertThat(world.eventTypes()).containsOnlyOnce(Event.Type.FAILOVER_UNBLOCKED);
     }
@@ -212,7 +213,7 @@ class BlockedFailoverTest {
         world.repair(B);
         world.run(Duration.ofMinutes(1));
 
-        assertThat(BlockedFailover.of(world.loop().view().orElseThrow()))
+        assertThat(RoundProblems.blocked(world.loop().view().orElseThrow()))
                 .first()
                 .satisfies(blocked -> {
                     assertThat(blocked.sentence()).contains("get the sorry page of origin");
@@ -278,7 +279,7 @@ class BlockedFailoverTest {
         world.fail(ORIGIN, FailureClass.TLS);
         world.run(Duration.ofSeconds(10));
 
-        assertThat(BlockedFailover.of(world.loop().view().orElseThrow()))
+        assertThat(RoundProblems.blocked(world.loop().view().orElseThrow()))
                 .singleElement()
                 .satisfies(blocked -> assertThat(blocked.sentence())
                         .contains(
@@ -325,7 +326,7 @@ class BlockedFailoverTest {
         world.fail(A, FailureClass.STATUS);
         world.run(Duration.ofSeconds(7));
 
-        assertThat(BlockedFailover.of(world.loop().view().orElseThrow()))
+        assertThat(RoundProblems.blocked(world.loop().view().orElseThrow()))
                 .singleElement()
                 .satisfies(blocked -> assertThat(blocked.sentence())
                         .contains("edge-b just recovered, and gets no users before 10:03:05 UTC"));

@@ -125,7 +125,7 @@ class ErrorAlertsTest {
     void a_few_errors_are_not_reported() {
         stage.run(60);
 
-        assertThat(ActiveProblems.of(failing(27), List.of(), stage.world.now)).isNotEmpty();
+        assertThat(RoundProblems.of(failing(27), List.of(), stage.world.now)).isNotEmpty();
         assertThat(received(failing(27), Duration.ofHours(1))).isEmpty();
     }
 
@@ -207,7 +207,7 @@ class ErrorAlertsTest {
         stage.world.configure(Automation.OBSERVE);
         stage.nobodyFinds();
         stage.run(60);
-        assertThat(ActiveProblems.of(stage.round(), List.of(), stage.world.now))
+        assertThat(RoundProblems.of(stage.round(), List.of(), stage.world.now))
                 .as("a new installation")
                 .isEmpty();
         assertThat(seen(stage.round()).lasting()).isEmpty();
@@ -243,7 +243,7 @@ class ErrorAlertsTest {
         stage.nobodyFinds();
         stage.run(150);
 
-        assertThat(ActiveProblems.of(stage.round(), List.of(), stage.world.now))
+        assertThat(RoundProblems.of(stage.round(), List.of(), stage.world.now))
                 .filteredOn(problem -> problem.severity() == Event.Severity.ALARM)
                 .singleElement()
                 .satisfies(problem -> assertThat(problem.what()).contains("lack the records"));

@@ -13,7 +13,7 @@ class NewNameProblemsTest {
     private final World world = new World();
 
     private String problems() {
-        return ActiveProblems.of(world.loop().view().orElseThrow(), List.of(), world.now).stream()
+        return RoundProblems.of(world.loop().view().orElseThrow(), List.of(), world.now).stream()
                 .map(ActiveProblem::sentence)
                 .reduce("", (one, other) -> one + "\n" + other);
     }

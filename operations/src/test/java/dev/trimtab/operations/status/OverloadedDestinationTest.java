@@ -19,11 +19,12 @@ class OverloadedDestinationTest extends ManyNames {
         failing = NAMES;
         run(Duration.ofMinutes(10));
 
-        assertThat(BlockedFailover.of(loop.orElseThrow().view().orElseThrow())).anySatisfy(blocked -> {
-            assertThat(blocked.pages()).isTrue();
-            assertThat(blocked.sentence())
-                    .contains("edge-b failed after taking the users of edge-a")
-                    .contains("trimtab pin n00.steer.example.com edge-a=100");
-        });
+        assertThat(RoundProblems.blocked(loop.orElseThrow().view().orElseThrow()))
+                .anySatisfy(blocked -> {
+                    assertThat(blocked.pages()).isTrue();
+                    assertThat(blocked.sentence())
+                            .contains("edge-b failed after taking the users of edge-a")
+                            .contains("trimtab pin n00.steer.example.com edge-a=100");
+                });
     }
 }

@@ -26,6 +26,7 @@ import dev.trimtab.core.port.Leadership;
 import dev.trimtab.core.records.Change;
 import dev.trimtab.core.records.Proposal;
 import dev.trimtab.core.records.RecordSet;
+import dev.trimtab.core.records.RecordSets;
 import dev.trimtab.core.records.Snapshot;
 import dev.trimtab.core.records.WeightedAnswer;
 import dev.trimtab.core.spec.Answer;
@@ -185,8 +186,8 @@ class SituationsTest {
         /** Somebody sends all users to one CDN, under our own mark. */
         void edit(CdnId cdn, Duration ttl) {
             RecordSet ours = world.view().syncStatuses().get(World.DNS).held().orElseThrow();
-            RecordSet theirs =
-                    ours.withTtl(ttl).withAnswers(List.of(new WeightedAnswer(cdn, cname(cdn), Shares.WHOLE)));
+            RecordSet theirs = RecordSets.withAnswers(
+                    ours.withTtl(ttl), List.of(new WeightedAnswer(cdn, cname(cdn), Shares.WHOLE)));
             if (world.provider.plan(theirs, world.provider.look(WWW)) instanceof Proposal.Write(Change change)) {
                 world.provider.apply(change, Duration.ofSeconds(1));
             }
@@ -625,7 +626,7 @@ class SituationsTest {
         situation.course().accept(stage);
         RoundView round = stage.round();
 
-        List<ActiveProblem> problems = ActiveProblems.of(round, stage.world.events, stage.world.now);
+        List<ActiveProblem> problems = RoundProblems.of(round, stage.world.events, stage.world.now);
 
         Optional<ActiveProblem> first = problems.stream().findFirst();
         assertThat(shortened(first.map(ActiveProblem::what).orElseGet(() -> ActiveProblems.none(round))))
@@ -736,7 +737,7 @@ class SituationsTest {
         stage.follow();
 
         assertThat(stage.users.on(A)).as("users on edge-a").isLessThan(before - 0.1);
-        assertThat(ActiveProblems.of(stage.round(), List.of(), stage.world.now))
+        assertThat(RoundProblems.of(stage.round(), List.of(), stage.world.now))
                 .extracting(ActiveProblem::help)
                 .doesNotContain(help);
     }
@@ -828,7 +829,7 @@ class SituationsTest {
         stage.leaveInPart();
         stage.failing = new ProbeCounts(900, 180);
 
-        assertThat(ActiveProblems.of(stage.round(), List.of(), stage.world.now))
+        assertThat(RoundProblems.of(stage.round(), List.of(), stage.world.now))
                 .satisfiesExactly(
                         errors -> assertThat(errors.what()).startsWith("edge-a fails about 20 % of its requests"),
                         moved -> assertThat(moved.affected().errorsBp())
@@ -906,7 +907,7 @@ class SituationsTest {
         stage.run(2);
 
         assertThat(first(stage).sentence()).startsWith("Up to 50 % of the users of ");
-        assertThat(ActiveProblems.of(ManyNames.like(stage.round(), 2), List.of(), stage.world.now)
+        assertThat(RoundProblems.of(ManyNames.like(stage.round(), 2), List.of(), stage.world.now)
                         .getFirst()
                         .sentence())
                 .startsWith("About 30 % of the users of ");
@@ -926,7 +927,7 @@ class SituationsTest {
     }
 
     private static String adoption(Stage stage, int names) {
-        return ActiveProblems.of(ManyNames.like(stage.round(), names), List.of(), stage.world.now)
+        return RoundProblems.of(ManyNames.like(stage.round(), names), List.of(), stage.world.now)
                 .getFirst()
                 .remedy()
                 .command();
@@ -938,12 +939,12 @@ class SituationsTest {
         stage.run(60);
         stage.world.seenOnlyBy.put("ams edge-a", new Outcome.Fail(FailureClass.TIMEOUT));
         stage.run(1);
-        assertThat(ActiveProblems.of(stage.round(), List.of(), stage.world.now))
+        assertThat(RoundProblems.of(stage.round(), List.of(), stage.world.now))
                 .as("a short disturbance")
                 .isEmpty();
         stage.run(150);
 
-        assertThat(ActiveProblems.of(stage.round(), List.of(), stage.world.now))
+        assertThat(RoundProblems.of(stage.round(), List.of(), stage.world.now))
                 .singleElement()
                 .satisfies(problem -> {
                     assertThat(shortened(problem.sentence()))
@@ -967,12 +968,12 @@ class SituationsTest {
                 .forEach(cdn -> stage.world.seenOnlyBy.put("ams " + cdn, new Outcome.Fail(FailureClass.TIMEOUT)));
         for (int second = 1; second <= 60; second++) {
             stage.run(1);
-            assertThat(ActiveProblems.of(stage.round(), List.of(), stage.world.now))
+            assertThat(RoundProblems.of(stage.round(), List.of(), stage.world.now))
                     .as("after %d s", second)
                     .extracting(ActiveProblem::type)
                     .doesNotContain(ActiveProblem.Type.TARGET);
         }
-        assertThat(ActiveProblems.of(stage.round(), List.of(), stage.world.now))
+        assertThat(RoundProblems.of(stage.round(), List.of(), stage.world.now))
                 .extracting(ActiveProblem::type)
                 .containsExactly(ActiveProblem.Type.VANTAGE_IGNORED);
     }
@@ -987,7 +988,7 @@ class SituationsTest {
         stage.fail(A);
         stage.run(15);
 
-        List<ActiveProblem> problems = ActiveProblems.of(stage.round(), stage.world.events, stage.world.now);
+        List<ActiveProblem> problems = RoundProblems.of(stage.round(), stage.world.events, stage.world.now);
         assertThat(problems)
                 .extracting(problem -> shortened(problem.text()))
                 .satisfiesExactly(
@@ -1014,7 +1015,7 @@ class SituationsTest {
         stage.failing = new ProbeCounts(900, 54);
         stage.failingAt = B;
 
-        assertThat(ActiveProblems.of(stage.round(), List.of(), stage.world.now))
+        assertThat(RoundProblems.of(stage.round(), List.of(), stage.world.now))
                 .extracting(problem -> shortened(problem.what()))
                 .containsExactly(
                         "edge-b fails about 6 % of its requests for www (status); fewer fail at edge-a",
@@ -1029,7 +1030,7 @@ class SituationsTest {
         stage.fail(A);
         stage.run(100);
 
-        List<ActiveProblem> problems = ActiveProblems.of(stage.round(), List.of(), stage.world.now);
+        List<ActiveProblem> problems = RoundProblems.of(stage.round(), List.of(), stage.world.now);
         assertThat(problems)
                 .extracting(problem -> shortened(problem.what()))
                 .containsExactly(
@@ -1049,12 +1050,12 @@ class SituationsTest {
                 new Leadership.Sight(Optional.of("controller-1"), 2, "controller-1 leads with fence 2"));
         stage.run(5);
 
-        assertThat(ActiveProblems.of(stage.round(), List.of(), stage.world.now)).isEmpty();
+        assertThat(RoundProblems.of(stage.round(), List.of(), stage.world.now)).isEmpty();
         assertThat(ActiveProblems.none(stage.round()))
                 .isEqualTo(ActiveProblems.none(leader)
                         + ". Another controller moves users; this one stands by: controller-1 leads with fence 2");
 
-        assertThat(ActiveProblems.of(stage.round(), List.of(), stage.world.now.plusSeconds(20)))
+        assertThat(RoundProblems.of(stage.round(), List.of(), stage.world.now.plusSeconds(20)))
                 .first()
                 .satisfies(stopped -> {
                     assertThat(stopped.severity()).isEqualTo(Event.Severity.WARNING);
@@ -1089,7 +1090,7 @@ class SituationsTest {
         stage.fail(A);
         stage.run(15);
 
-        assertThat(ActiveProblems.of(stage.round(), stage.world.events, stage.world.now))
+        assertThat(RoundProblems.of(stage.round(), stage.world.events, stage.world.now))
                 .extracting(ActiveProblem::what)
                 .satisfiesExactly(
                         observed -> assertThat(observed)
@@ -1122,7 +1123,7 @@ class SituationsTest {
         stage.fail(A);
 
         stage.run(3);
-        assertThat(ActiveProblems.of(stage.round(), stage.world.events, stage.world.now))
+        assertThat(RoundProblems.of(stage.round(), stage.world.events, stage.world.now))
                 .extracting(ActiveProblem::what)
                 .satisfiesExactlyInAnyOrder(
                         part -> assertThat(part)
@@ -1132,7 +1133,7 @@ class SituationsTest {
                                 .contains("users of x0.steer.example.com, x1.steer.example.com,", "and 6 more")
                                 .doesNotContain("www.steer"));
         stage.run(15);
-        assertThat(ActiveProblems.of(stage.round(), stage.world.events, stage.world.now))
+        assertThat(RoundProblems.of(stage.round(), stage.world.events, stage.world.now))
                 .extracting(ActiveProblem::what)
                 .satisfiesExactly(
                         blocked -> assertThat(blocked)
@@ -1157,7 +1158,7 @@ class SituationsTest {
         stage.fail(A);
         stage.run(15);
 
-        assertThat(ActiveProblems.of(stage.round(), List.of(), stage.world.now))
+        assertThat(RoundProblems.of(stage.round(), List.of(), stage.world.now))
                 .first()
                 .satisfies(problem -> assertThat(problem.sentence())
                         .startsWith(
@@ -1181,7 +1182,7 @@ class SituationsTest {
                         stage.claim("incident")));
         stage.run(5);
 
-        assertThat(ActiveProblems.of(stage.round(), List.of(), stage.world.now)
+        assertThat(RoundProblems.of(stage.round(), List.of(), stage.world.now)
                         .getFirst()
                         .sentence())
                 .startsWith("No user of www.steer.example.com gets errors: edge-a has failed")
@@ -1194,14 +1195,14 @@ class SituationsTest {
         world.configure(Automation.OBSERVE);
         world.provider.condition(Condition.UNREACHABLE);
         world.run(Duration.ofSeconds(20));
-        assertThat(ActiveProblems.of(world.loop().view().orElseThrow(), List.of(), world.now))
+        assertThat(RoundProblems.of(world.loop().view().orElseThrow(), List.of(), world.now))
                 .first()
                 .satisfies(problem -> assertThat(problem.what())
                         .startsWith("The records of www.steer.example.com at provider dns cannot be read"));
 
         world.provider.condition(Condition.WELL);
         world.run(Duration.ofMinutes(1));
-        assertThat(ActiveProblems.of(world.loop().view().orElseThrow(), List.of(), world.now))
+        assertThat(RoundProblems.of(world.loop().view().orElseThrow(), List.of(), world.now))
                 .isEmpty();
     }
 
@@ -1214,7 +1215,7 @@ class SituationsTest {
         stage.world.resolved.put("fra", A);
         stage.world.run(Duration.ofSeconds(1));
 
-        assertThat(ActiveProblems.of(stage.round(), List.of(), stage.world.now))
+        assertThat(RoundProblems.of(stage.round(), List.of(), stage.world.now))
                 .singleElement()
                 .satisfies(problem -> assertThat(problem.what())
                         .startsWith("About 30 % of the users of www.steer.example.com may still get errors: edge-a has"
@@ -1228,7 +1229,7 @@ class SituationsTest {
         stage.world.configure(Automation.OBSERVE);
         stage.run(60);
 
-        assertThat(ActiveProblems.of(stage.round(), List.of(), stage.world.now)).isEmpty();
+        assertThat(RoundProblems.of(stage.round(), List.of(), stage.world.now)).isEmpty();
         assertThat(ActiveProblems.none(stage.round()))
                 .isEqualTo("1 name as configured, all of them only observed, so failover is off; 3 of 3"
                         + " vantages report");
@@ -1327,11 +1328,11 @@ class SituationsTest {
         stage.run(30);
 
         assertThat(stage.users.on(A)).isPositive();
-        assertThat(ActiveProblems.of(stage.round(), List.of(), stage.world.now))
+        assertThat(RoundProblems.of(stage.round(), List.of(), stage.world.now))
                 .extracting(ActiveProblem::action)
                 .contains("DNS now answers edge-b 100 %");
         stage.run(30);
-        assertThat(ActiveProblems.of(stage.round(), List.of(), stage.world.now))
+        assertThat(RoundProblems.of(stage.round(), List.of(), stage.world.now))
                 .extracting(ActiveProblem::action)
                 .contains("They get edge-b 100 %");
     }
@@ -1401,7 +1402,7 @@ class SituationsTest {
             stage.run(35);
         }
 
-        assertThat(ActiveProblems.of(stage.round(), List.of(), stage.world.now))
+        assertThat(RoundProblems.of(stage.round(), List.of(), stage.world.now))
                 .singleElement()
                 .satisfies(problem -> {
                     assertThat(shortened(problem.sentence()))
@@ -1416,7 +1417,7 @@ class SituationsTest {
                         .lasting())
                 .isEmpty();
         stage.run(400);
-        assertThat(ActiveProblems.of(stage.round(), List.of(), stage.world.now)).isEmpty();
+        assertThat(RoundProblems.of(stage.round(), List.of(), stage.world.now)).isEmpty();
     }
 
     @Test
@@ -1449,7 +1450,7 @@ class SituationsTest {
         stage.run(75);
 
         assertThat(stage.users.errors()).isZero();
-        assertThat(ActiveProblems.of(stage.round(), List.of(), stage.world.now))
+        assertThat(RoundProblems.of(stage.round(), List.of(), stage.world.now))
                 .extracting(problem -> shortened(problem.what()))
                 .containsExactly("edge-a fails for www (status). DNS sends no user there, even in a failover");
     }
@@ -1500,7 +1501,7 @@ class SituationsTest {
         stage.world.truthAt.put(new TargetId(other, B), new Outcome.Fail(FailureClass.STATUS));
         stage.run(10);
 
-        assertThat(ActiveProblems.of(stage.round(), List.of(), stage.world.now))
+        assertThat(RoundProblems.of(stage.round(), List.of(), stage.world.now))
                 .extracting(problem -> problem.remedy().command())
                 .containsExactlyInAnyOrder(
                         "trimtab drain edge-a --name www.steer.example.com --ttl 1h --reason incident",
@@ -1526,7 +1527,7 @@ class SituationsTest {
         stage.fail(A, B, ORIGIN);
         stage.run(15);
 
-        assertThat(ActiveProblems.of(stage.round(), List.of(), stage.world.now))
+        assertThat(RoundProblems.of(stage.round(), List.of(), stage.world.now))
                 .extracting(ActiveProblem::sentence)
                 .satisfiesExactlyInAnyOrder(
                         older -> assertThat(older)
@@ -1573,6 +1574,6 @@ class SituationsTest {
     }
 
     private static ActiveProblem first(Stage stage) {
-        return ActiveProblems.of(stage.round(), List.of(), stage.world.now).getFirst();
+        return RoundProblems.of(stage.round(), List.of(), stage.world.now).getFirst();
     }
 }

@@ -68,7 +68,7 @@ final class FleetAgent {
             put(columns, line, repeated[line % PERIOD], waited);
         }
         single.forEach((line, tally) -> put(columns, line, tally, waited));
-        return new Report(vantage, 1, sequence, "bench", new ReportLines(checks, columns));
+        return new Report(vantage, 1, sequence, "bench", new ReportLines(checks, columns), Report.Control.UNKNOWN);
     }
 
     private void put(ReportLines.Columns columns, int line, CheckTally tally, long waitedMillis) {

@@ -284,7 +284,7 @@ public final class Invariants {
     /** Users on a CDN that a quorum reports as failing must be moved, or an alert must say what prevents it. */
     private void failingUsersAreReported(RoundView round) {
         Set<SteeredName> reported = new HashSet<>();
-        BlockedFailover.of(round).forEach(blocked -> reported.addAll(blocked.names()));
+        BlockedFailover.of(round, round.names().values()).forEach(blocked -> reported.addAll(blocked.names()));
         round.names().forEach((name, view) -> {
             Decision decision = view.decision();
             // A plan that was taken over from another leader in this round is evaluated in the next one.

@@ -78,7 +78,7 @@ final class ScriptedVantage implements AutoCloseable {
             lines.add(new Observation(check.id(), tally, Duration.ZERO));
         }
         sequence++;
-        if (link.report(new Report(id, epoch, sequence, now.digest(), lines))) {
+        if (link.report(new Report(id, epoch, sequence, now.digest(), lines, Report.Control.UNKNOWN))) {
             acceptedReports.incrementAndGet();
         }
     }

@@ -53,12 +53,10 @@ public final class EmbeddedProvider extends ServiceAdapter {
     private final EmbeddedDns server;
     private final Supplier<List<InetSocketAddress>> others;
 
-    /** The caller starts and closes the server, which several zones can share. */
-    public EmbeddedProvider(ProviderId id, ServedZone zone, EmbeddedDns server) {
-        this(id, zone, server, List::of);
-    }
-
-    /** @param others addresses at which other controllers serve copies of this zone; they are verified as well */
+    /**
+     * @param server the caller starts and closes it; several zones can share it
+     * @param others addresses at which other controllers serve copies of this zone; they are verified as well
+     */
     public EmbeddedProvider(
             ProviderId id, ServedZone zone, EmbeddedDns server, Supplier<List<InetSocketAddress>> others) {
         super(

@@ -53,8 +53,4 @@ final class WriteConcurrency {
         return Result.failed(
                 Kind.NOT_SENT, "not sent: it waited " + timeout.toMillis() + " ms for other writes to this provider");
     }
-
-    boolean sequential() {
-        return sequential;
-    }
 }

@@ -69,7 +69,7 @@ class OwnAddressTest {
         ServedZone zone = zone("");
         try (EmbeddedDns server = new EmbeddedDns(vertx, List.of(new InetSocketAddress("0.0.0.0", 0)), List.of(zone))) {
             server.start();
-            assertThat(new EmbeddedProvider(new ProviderId("here"), zone, server).authoritativeServers())
+            assertThat(new EmbeddedProvider(new ProviderId("here"), zone, server, List::of).authoritativeServers())
                     .containsExactly(new InetSocketAddress(
                             "127.0.0.1", server.addresses().get(0).getPort()));
         } finally {

@@ -70,7 +70,7 @@ public final class RunningZone implements AutoCloseable {
                 .toList();
         server = new EmbeddedDns(vertx, listen, List.of(served), IDLE);
         server.start();
-        provider = new EmbeddedProvider(id, served, server);
+        provider = new EmbeddedProvider(id, served, server, List::of);
     }
 
     int port() {

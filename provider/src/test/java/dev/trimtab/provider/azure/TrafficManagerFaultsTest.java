@@ -9,6 +9,7 @@ import dev.trimtab.core.records.Change;
 import dev.trimtab.core.records.Proposal;
 import dev.trimtab.core.records.ReadResult.Trouble;
 import dev.trimtab.core.records.RecordSet;
+import dev.trimtab.core.records.RecordSets;
 import dev.trimtab.core.records.Snapshot;
 import dev.trimtab.core.records.TestRecord;
 import dev.trimtab.core.records.WeightedAnswer;
@@ -250,8 +251,9 @@ class TrafficManagerFaultsTest extends AzureTestCase {
         assertThat(provider.plan(set(deep, 1, 10_000), Snapshot.absent(deep)).toString())
                 .contains("Refused", "cannot be a profile");
         WeightedAnswer first = set(PROFILE, 1, 10_000).answers().get(0);
-        RecordSet twice = set(PROFILE, 1, 10_000)
-                .withAnswers(List.of(
+        RecordSet twice = RecordSets.withAnswers(
+                set(PROFILE, 1, 10_000),
+                List.of(
                         new WeightedAnswer(cdn(0), first.answer(), 5_000),
                         new WeightedAnswer(cdn(1), first.answer(), 5_000)));
         assertThat(provider.plan(twice, Snapshot.absent(PROFILE)).toString()).contains("Refused", "the same host name");

@@ -9,6 +9,8 @@ import dev.trimtab.result.Result;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -28,7 +30,7 @@ class WriteConcurrencyTest {
     @Test
     void a_server_error_without_parallel_writes_changes_nothing() {
         assertThat(writes.write(CallContext.ordinary(LONG), () -> LOCKED)).isEqualTo(LOCKED);
-        assertThat(writes.sequential()).isFalse();
+        assertThat(sequential()).isFalse();
     }
 
     @Test
@@ -37,7 +39,7 @@ class WriteConcurrencyTest {
             assertThat(writes.write(CallContext.ordinary(LONG), () -> LOCKED)).isEqualTo(LOCKED);
             return DONE;
         });
-        assertThat(writes.sequential()).isTrue();
+        assertThat(sequential()).isTrue();
         AtomicInteger atOnce = new AtomicInteger();
         AtomicInteger most = new AtomicInteger();
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
@@ -84,5 +86,15 @@ class WriteConcurrencyTest {
                     .contains(Kind.NOT_SENT);
             over.countDown();
         }
+    }
+
+    /** Whether a write is held back while another one runs. */
+    private boolean sequential() {
+        Result<String> second = writes.write(
+                CallContext.ordinary(LONG),
+                () -> CompletableFuture.supplyAsync(
+                                () -> writes.write(CallContext.ordinary(Duration.ofMillis(20)), () -> DONE))
+                        .join());
+        return second.failure().map(ApiFailure::kind).equals(Optional.of(Kind.NOT_SENT));
     }
 }

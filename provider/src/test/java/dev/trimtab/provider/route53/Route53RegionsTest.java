@@ -7,6 +7,7 @@ import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.name.SteeredName;
 import dev.trimtab.core.records.Proposal;
 import dev.trimtab.core.records.RecordSet;
+import dev.trimtab.core.records.RecordSets;
 import dev.trimtab.core.records.Snapshot;
 import dev.trimtab.core.records.WeightedAnswer;
 import dev.trimtab.core.records.WriteResult;
@@ -174,7 +175,7 @@ class Route53RegionsTest extends Route53TestCase {
         WeightedAnswer v4 =
                 new WeightedAnswer(cdn(1), new Answer.Addresses(List.of(InetAddress.getByName("192.0.2.99"))), 10_000);
 
-        RecordSet missingFamily = apart(addresses(NAME, 2, 10_000), EU, wanted.withAnswers(List.of(v4)));
+        RecordSet missingFamily = apart(addresses(NAME, 2, 10_000), EU, RecordSets.withAnswers(wanted, List.of(v4)));
 
         assertThat(provider.plan(missingFamily, read(provider, NAME)).toString())
                 .contains("Refused", "cdn1 has none", "IPv6");

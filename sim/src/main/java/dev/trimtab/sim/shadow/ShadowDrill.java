@@ -78,16 +78,6 @@ public final class ShadowDrill {
             Optional<Duration> detected,
             Optional<Duration> decided,
             DrillOutcome outcome) {
-        /** A completed drill without a verdict. */
-        public Shown(
-                List<TimedEvent> events,
-                SortedMap<RegionId, Shares> before,
-                SortedMap<RegionId, Shares> during,
-                Optional<Duration> moved,
-                Optional<Duration> restored) {
-            this(events, before, during, moved, restored, Optional.empty(), Optional.empty(), completed(moved));
-        }
-
         Shown ending(Optional<Duration> after, DrillOutcome how) {
             return new Shown(events, before, during, after, restored, detected, decided, how);
         }

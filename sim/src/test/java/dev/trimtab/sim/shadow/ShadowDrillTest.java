@@ -176,7 +176,14 @@ class ShadowDrillTest {
     void a_return_before_the_end_of_the_fault_has_no_time() {
         ShadowDrill.Shown late = show(FailureClass.STATUS, Duration.ofMinutes(1));
         DrillRun early = run(new ShadowDrill.Shown(
-                late.events(), late.before(), late.during(), late.moved(), Optional.of(Duration.ZERO)));
+                late.events(),
+                late.before(),
+                late.during(),
+                late.moved(),
+                Optional.of(Duration.ZERO),
+                Optional.empty(),
+                Optional.empty(),
+                late.outcome()));
 
         assertThat(run(late).objectives()).extracting(Objective::what).contains("share given back");
         assertThat(early.objectives()).extracting(Objective::what).containsExactly("users moved away");

@@ -40,7 +40,7 @@ public final class AnswersMain {
         Vertx vertx = Vertx.vertx();
         InetSocketAddress address = new InetSocketAddress("127.0.0.1", Integer.parseInt(arguments[1]));
         try (EmbeddedDns server = new EmbeddedDns(vertx, List.of(address), List.of(served));
-                EmbeddedProvider provider = new EmbeddedProvider(spec.id(), served, server)) {
+                EmbeddedProvider provider = new EmbeddedProvider(spec.id(), served, server, List::of)) {
             for (int i = 0; i < Integer.parseInt(arguments[3]); i++) {
                 put(provider, SteeredName.of("n" + i + "." + zone));
             }
