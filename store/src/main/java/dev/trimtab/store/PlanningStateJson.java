@@ -43,7 +43,7 @@ final class PlanningStateJson {
             .names(Failed.class, "since holdDown cleanSince fault")
             .names(Fault.class, "outSince since")
             .text(Generation.class, Generation::of)
-            // The least urgent reason: a write of this plan has no priority and overrides nobody.
+            // The least urgent reason: a write of this plan has no priority and overrides nothing.
             .constant(Move.class, Move.REBALANCE)
             // Another writer was there, so the records stay as they are.
             .constant(DriftDecision.Course.class, DriftDecision.Course.LEAVE_REPEATED);
