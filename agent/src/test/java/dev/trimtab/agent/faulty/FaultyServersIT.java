@@ -3,6 +3,7 @@ package dev.trimtab.agent.faulty;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimtab.agent.probe.AllowedRanges;
+import dev.trimtab.agent.probe.HttpProbers;
 import dev.trimtab.agent.probe.ProbeResultWithEvidence;
 import dev.trimtab.agent.probe.VantageProber;
 import dev.trimtab.core.observe.ProbeResult;
@@ -10,7 +11,6 @@ import dev.trimtab.link.message.Decoding;
 import dev.trimtab.link.message.EvidenceCodec;
 import java.nio.file.Path;
 import java.time.InstantSource;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -46,9 +46,9 @@ class FaultyServersIT {
 
     @ParameterizedTest
     @MethodSource
-    void servers(FaultyServers.Server server) throws Exception {
+    void servers(FaultyServers.Server server) {
         ProbeResultWithEvidence probed =
-                PROBER.probe(server.check(), ProbeResult.Turn.INTERVAL).get(60, TimeUnit.SECONDS);
+                HttpProbers.undelayed(() -> PROBER.probe(server.check(), ProbeResult.Turn.INTERVAL));
 
         assertThat(probed.result().outcome()).as(probed.result().detail()).isEqualTo(server.expected());
         assertThat(probed.result().detail()).isNotEmpty().hasSizeLessThanOrEqualTo(200);

@@ -154,7 +154,9 @@ class HttpProberIT {
         try (ServerSocket silent = new ServerSocket(0)) {
             Check hurried = Checks.check(
                     RequestSpec.Scheme.HTTP, silent.getLocalPort(), Checks.HOST, "", Duration.ofMillis(200), OK);
-            assertThat(probe(hurried).outcome()).isEqualTo(new Outcome.Fail(FailureClass.TIMEOUT));
+            ProbeResult result = HttpProbers.undelayed(() -> PROBER.probe(hurried, ProbeResult.Turn.INTERVAL))
+                    .result();
+            assertThat(result.outcome()).as(result.detail()).isEqualTo(new Outcome.Fail(FailureClass.TIMEOUT));
         }
         Outcome protocol = new Outcome.Fail(FailureClass.PROTOCOL);
         for (String answer : new String[] {

@@ -1,8 +1,13 @@
 package dev.trimtab.agent.probe;
 
+import static org.awaitility.Awaitility.await;
+
 import com.github.benmanes.caffeine.cache.Ticker;
 import dev.trimtab.dns.MachineResolvers;
+import java.time.Duration;
 import java.time.InstantSource;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
 /** Probers that look up addresses as an agent does. */
 public final class HttpProbers {
@@ -13,5 +18,18 @@ public final class HttpProbers {
                 allowed,
                 clock,
                 new AddressLookup(MachineResolvers.CURRENT, new DnsProber(allowed, clock), Ticker.systemTicker()));
+    }
+
+    /**
+     * Repeats a probe until its event loop kept up. A timeout counts against the target only then, and a busy machine
+     * delays the loop at any time.
+     */
+    public static ProbeResultWithEvidence undelayed(Supplier<CompletableFuture<ProbeResultWithEvidence>> probe) {
+        return await().pollDelay(Duration.ZERO)
+                .pollInterval(Duration.ofMillis(10))
+                .atMost(Duration.ofMinutes(2))
+                .until(
+                        () -> probe.get().get(),
+                        probed -> !probed.result().detail().startsWith("our own event loop was"));
     }
 }

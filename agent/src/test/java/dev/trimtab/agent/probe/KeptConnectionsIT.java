@@ -102,8 +102,9 @@ final class KeptConnectionsIT {
         }));
         Check check = kept(Checks.check(RequestSpec.Scheme.HTTP, port, Checks.HOST, "", Duration.ofMillis(700)));
         Check following = Checks.asking(Checks.request(check).redirects(1).done(), check);
-        assertThat(probe(following, ProbeResult.Turn.INTERVAL).result().outcome())
-                .isEqualTo(new Outcome.Fail(FailureClass.TIMEOUT));
+        ProbeResult result = HttpProbers.undelayed(() -> PROBER.probe(following, ProbeResult.Turn.INTERVAL))
+                .result();
+        assertThat(result.outcome()).as(result.detail()).isEqualTo(new Outcome.Fail(FailureClass.TIMEOUT));
     }
 
     @Test

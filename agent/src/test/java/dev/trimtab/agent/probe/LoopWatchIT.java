@@ -74,8 +74,7 @@ class LoopWatchIT {
             assertThat(result.outcome()).as(result.detail()).isEqualTo(new Outcome.Blind());
             assertThat(result.detail()).contains("our own event loop was", "ms behind");
 
-            ProbeResult calm = prober.probe(check, ProbeResult.Turn.INTERVAL)
-                    .get(60, TimeUnit.SECONDS)
+            ProbeResult calm = HttpProbers.undelayed(() -> prober.probe(check, ProbeResult.Turn.INTERVAL))
                     .result();
             assertThat(calm.outcome()).as(calm.detail()).isInstanceOf(Outcome.Fail.class);
         }
