@@ -18,6 +18,8 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,8 +32,20 @@ import org.junit.jupiter.api.io.TempDir;
 class ConfigurationsIT {
     private static final Instant NOW = Instant.parse("2026-11-25T10:00:00Z");
 
+    private static PostgresServer server;
+
     @TempDir
     Path folder;
+
+    @BeforeAll
+    static void startServer() {
+        server = PostgresServer.start();
+    }
+
+    @AfterAll
+    static void stopServer() {
+        server.close();
+    }
 
     private static Revision revision(long number, String text) {
         return new Revision(number, NOW, "ops", "because", text);
@@ -39,12 +53,11 @@ class ConfigurationsIT {
 
     @Test
     void a_revision_is_stored_only_if_it_follows_the_newest_one() throws Exception {
-        try (PostgresServer server = PostgresServer.start();
-                OpenStores stores = new OpenStores()) {
+        try (OpenStores stores = new OpenStores()) {
             StoreAddress address = PostgresStoreIT.freshDatabase(server);
             Configurations one = stores.open(address, folder, "a", NOW).configurations();
-            Configurations other = stores.open(address, folder.resolveSibling("other"), "b", NOW)
-                    .configurations();
+            Configurations other =
+                    stores.open(address, folder.resolve("other"), "b", NOW).configurations();
             assertThat(one.known()).isTrue();
             assertThat(one.newest()).isEmpty();
 
@@ -62,15 +75,14 @@ class ConfigurationsIT {
 
     @Test
     void a_damaged_revision_is_reported_once_and_ignored_until_a_new_one_is_applied() throws Exception {
-        try (PostgresServer server = PostgresServer.start();
-                OpenStores stores = new OpenStores()) {
+        try (OpenStores stores = new OpenStores()) {
             String url = server.newDatabase();
             Store running = stores.open(server.address(url), folder, "a", NOW);
             Configurations before = running.configurations();
             List<Optional<Damaged>> reported = new CopyOnWriteArrayList<>();
             before.onDamage(reported::add);
             before.put(revision(1, "first"));
-            insertDamagedSecond(server, url);
+            insertDamagedSecond(url);
 
             await(() -> before.damaged().isPresent());
             Damaged damaged = before.damaged().orElseThrow();
@@ -108,16 +120,15 @@ class ConfigurationsIT {
 
     @Test
     void a_lost_table_does_not_bring_an_older_revision_into_force() throws Exception {
-        try (PostgresServer server = PostgresServer.start();
-                OpenStores stores = new OpenStores()) {
+        try (OpenStores stores = new OpenStores()) {
             String url = server.newDatabase();
             Configurations running =
                     stores.open(server.address(url), folder, "a", NOW).configurations();
             running.put(revision(1, "first"));
-            insertDamagedSecond(server, url);
+            insertDamagedSecond(url);
             await(() -> running.damaged().isPresent());
 
-            change(server, url, "DELETE FROM configuration");
+            change(url, "DELETE FROM configuration");
 
             await(() -> running.damaged().isEmpty());
             assertThat(running.newest()).contains(revision(1, "first"));
@@ -126,12 +137,11 @@ class ConfigurationsIT {
 
     @Test
     void a_controller_does_not_start_steering_while_all_revisions_are_damaged() throws Exception {
-        try (PostgresServer server = PostgresServer.start();
-                OpenStores stores = new OpenStores()) {
+        try (OpenStores stores = new OpenStores()) {
             String url = server.newDatabase();
             stores.open(server.address(url), folder, "a", NOW).configurations().put(revision(1, "first"));
-            insertDamagedSecond(server, url);
-            change(server, url, "UPDATE configuration SET body = 'changed'");
+            insertDamagedSecond(url);
+            change(url, "UPDATE configuration SET body = 'changed'");
 
             Configurations starting = stores.open(server.address(url), folder.resolve("anew"), "b", NOW)
                     .configurations();
@@ -147,11 +157,10 @@ class ConfigurationsIT {
 
     @Test
     void a_damaged_revision_is_still_damaged_after_backup_and_restore() throws Exception {
-        try (PostgresServer server = PostgresServer.start();
-                OpenStores stores = new OpenStores()) {
+        try (OpenStores stores = new OpenStores()) {
             String url = server.newDatabase();
             stores.open(server.address(url), folder, "a", NOW).configurations().put(revision(1, "first"));
-            insertDamagedSecond(server, url);
+            insertDamagedSecond(url);
             StoreAddress other = new StoreAddress.Embedded(folder.resolve("trimtab.db"));
 
             Backup.write(server.address(url), folder.resolve("backup"), NOW);
@@ -165,7 +174,7 @@ class ConfigurationsIT {
     }
 
     /** Inserts a second revision whose text does not match its checksum. */
-    private static void insertDamagedSecond(PostgresServer server, String url) throws SQLException {
+    private static void insertDamagedSecond(String url) throws SQLException {
         try (Connection connection = server.connect(url);
                 PreparedStatement insert = connection.prepareStatement(
                         "INSERT INTO configuration VALUES (2, ?, 'ops', 'because', ?, ?)")) {
@@ -176,7 +185,7 @@ class ConfigurationsIT {
         }
     }
 
-    private static void change(PostgresServer server, String url, String how) throws SQLException {
+    private static void change(String url, String how) throws SQLException {
         try (Connection connection = server.connect(url);
                 PreparedStatement change = connection.prepareStatement(how)) {
             change.executeUpdate();

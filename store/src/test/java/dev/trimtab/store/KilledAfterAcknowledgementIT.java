@@ -12,6 +12,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,8 +27,20 @@ class KilledAfterAcknowledgementIT {
     private static final int KILLS = 5;
     private static final int LINES = 80;
 
+    private static PostgresServer server;
+
     @TempDir
     Path folder;
+
+    @BeforeAll
+    static void startServer() {
+        server = PostgresServer.start();
+    }
+
+    @AfterAll
+    static void stopServer() {
+        server.close();
+    }
 
     @Test
     void the_embedded_store_keeps_every_acknowledged_plan_and_drain() throws Exception {
@@ -35,9 +49,7 @@ class KilledAfterAcknowledgementIT {
 
     @Test
     void postgresql_keeps_every_acknowledged_plan_and_drain() throws Exception {
-        try (PostgresServer server = PostgresServer.start()) {
-            assertKeepsAcknowledgedData(PostgresStoreIT.freshDatabase(server));
-        }
+        assertKeepsAcknowledgedData(PostgresStoreIT.freshDatabase(server));
     }
 
     private void assertKeepsAcknowledgedData(StoreAddress address) throws Exception {
@@ -87,19 +99,17 @@ class KilledAfterAcknowledgementIT {
 
     @Test
     void postgresql_syncs_before_a_commit_returns_even_if_the_server_disables_it() throws Exception {
-        try (PostgresServer server = PostgresServer.start()) {
-            StoreAddress.Postgres address = PostgresStoreIT.freshDatabase(server);
-            try (var connection = server.connect(server.url(address.database()));
-                    var sql = connection.createStatement()) {
-                sql.execute("ALTER DATABASE " + address.database() + " SET synchronous_commit = off");
-            }
-            try (PostgresDatabase database = new PostgresDatabase(address)) {
-                database.prepare();
-                assertThat(database.<String>run(handle -> handle.createQuery("SHOW synchronous_commit")
-                                .mapTo(String.class)
-                                .one()))
-                        .isEqualTo("on");
-            }
+        StoreAddress.Postgres address = PostgresStoreIT.freshDatabase(server);
+        try (var connection = server.connect(server.url(address.database()));
+                var sql = connection.createStatement()) {
+            sql.execute("ALTER DATABASE " + address.database() + " SET synchronous_commit = off");
+        }
+        try (PostgresDatabase database = new PostgresDatabase(address)) {
+            database.prepare();
+            assertThat(database.<String>run(handle -> handle.createQuery("SHOW synchronous_commit")
+                            .mapTo(String.class)
+                            .one()))
+                    .isEqualTo("on");
         }
     }
 }

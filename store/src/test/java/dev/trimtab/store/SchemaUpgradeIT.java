@@ -19,6 +19,8 @@ import java.sql.Statement;
 import java.time.Instant;
 import javax.sql.DataSource;
 import org.flywaydb.core.Flyway;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -34,8 +36,20 @@ class SchemaUpgradeIT {
     private static final SteeredName WWW = SteeredName.of("www.steer.example.com");
     private static final Instant NOW = Instant.parse("2026-11-25T10:30:00Z");
 
+    private static PostgresServer server;
+
     @TempDir
     Path folder;
+
+    @BeforeAll
+    static void startServer() {
+        server = PostgresServer.start();
+    }
+
+    @AfterAll
+    static void stopServer() {
+        server.close();
+    }
 
     @ParameterizedTest
     @ValueSource(strings = {"1", "2", "3", "4", "5", "6", "7", "8", "9"})
@@ -49,11 +63,9 @@ class SchemaUpgradeIT {
     @ParameterizedTest
     @ValueSource(strings = {"1", "2", "3", "4", "5", "6", "7", "8", "9"})
     void postgresql_from_every_schema(String version) throws Exception {
-        try (PostgresServer server = PostgresServer.start()) {
-            StoreAddress.Postgres address = PostgresStoreIT.freshDatabase(server);
-            fill(new PostgresConnections(address), version);
-            assertContent(address);
-        }
+        StoreAddress.Postgres address = PostgresStoreIT.freshDatabase(server);
+        fill(new PostgresConnections(address), version);
+        assertContent(address);
     }
 
     private static void fill(DataSource source, String version) throws SQLException, IOException {

@@ -39,7 +39,9 @@ import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -53,11 +55,12 @@ final class ZoneStoreShareIT {
     private static final SteeredName WWW = SteeredName.of("www.here.example");
     private static final String OWNER = "00000000000000aa";
 
+    private static PostgresServer server;
+
     @TempDir
     Path folder;
 
     private final List<Store> stores = new ArrayList<>();
-    private PostgresServer server;
     private String database;
     private ClusterMac mac;
     private Controller leader;
@@ -113,9 +116,18 @@ final class ZoneStoreShareIT {
         }
     }
 
+    @BeforeAll
+    static void startServer() {
+        server = PostgresServer.start();
+    }
+
+    @AfterAll
+    static void stopServer() {
+        server.close();
+    }
+
     @BeforeEach
     void two_controllers() throws IOException {
-        server = PostgresServer.start();
         database = server.newDatabase();
         mac = ClusterMac.forSingleController(folder.resolve("cluster.key"));
         leader = one("leader");
@@ -125,7 +137,9 @@ final class ZoneStoreShareIT {
     @AfterEach
     void stop() {
         stores.forEach(Store::close);
-        server.close();
+        if (!server.answers()) {
+            server.boot();
+        }
     }
 
     private Controller one(String name) throws IOException {
