@@ -50,7 +50,7 @@ class GatewayVantagesIT {
     private int gateway;
 
     @BeforeEach
-    void start_the_installation() throws IOException {
+    void prepare_edges_and_ports() throws IOException {
         edgeA = new Edge();
         edgeB = new Edge();
         api = FreePort.any();
@@ -58,17 +58,20 @@ class GatewayVantagesIT {
         gateway = FreePort.any();
         Files.createDirectories(folder.resolve("state"));
         Files.writeString(folder.resolve("token"), TOKEN);
+    }
+
+    /** Starts the controller and all agents with certificates from {@code trimtab pki}. */
+    private void startWithCertificates() throws IOException {
         pki("init");
         pki("issue", "gateway/one", "--host", "localhost");
         Map<String, String> keys = new TreeMap<>();
         for (String vantage : VANTAGES) {
-            keys.put(
-                    vantage,
-                    pki("issue", "vantage/" + vantage)
-                            .lines()
-                            .filter(line -> line.startsWith("publicKey: "))
-                            .findFirst()
-                            .orElseThrow());
+            String key = pki("issue", "vantage/" + vantage)
+                    .lines()
+                    .filter(line -> line.startsWith("publicKey: "))
+                    .findFirst()
+                    .orElseThrow();
+            keys.put(vantage, ", " + key);
         }
         Files.writeString(folder.resolve("trimtab.yaml"), configuration(keys));
         controller = controller(certificates());
@@ -79,7 +82,9 @@ class GatewayVantagesIT {
     @AfterEach
     void stop_everything() {
         agents.values().forEach(JavaProcess::close);
-        controller.close();
+        if (controller != null) {
+            controller.close();
+        }
         edgeA.close();
         edgeB.close();
         http.shutdownNow();
@@ -87,7 +92,8 @@ class GatewayVantagesIT {
     }
 
     @Test
-    void agents_steer_until_their_certificate_is_revoked() throws IOException {
+    void agents_steer_without_Hazelcast_until_their_certificate_is_revoked() throws IOException {
+        startWithCertificates();
         await("both edges to be served", () -> serves("edge-a.example.net", "edge-b.example.net"));
 
         edgeA.respondWith(500);
@@ -97,6 +103,7 @@ class GatewayVantagesIT {
                 .contains("trimtab_certificate_expires_seconds{certificate=\"vantage fra\"}");
 
         await("every vantage to count", () -> !health().contains("UNKNOWN"));
+        assertLoadsNoHazelcastClasses();
 
         pki("revoke", "vantage/fra");
         await("fra to be refused", () -> get("/v1/events").contains("of vantage fra is revoked"));
@@ -117,6 +124,7 @@ class GatewayVantagesIT {
 
     @Test
     void another_client_with_an_agents_certificate_blocks_it_only_while_connected() throws Exception {
+        startWithCertificates();
         await("both edges to be served", () -> serves("edge-a.example.net", "edge-b.example.net"));
         // A quorum now needs both remaining agents.
         agents.remove("iad").close();
@@ -137,12 +145,9 @@ class GatewayVantagesIT {
 
     @Test
     void an_agent_joins_with_a_token_and_needs_no_other_preparation() throws IOException {
-        agents.values().forEach(JavaProcess::close);
-        controller.close();
-        Path configuration = folder.resolve("trimtab.yaml");
-        Files.writeString(configuration, Files.readString(configuration).replaceAll(", publicKey: \"[^\"]+\"", ""));
+        Files.writeString(folder.resolve("trimtab.yaml"), configuration(Map.of()));
         controller = controller(Map.of("TRIMTAB_API_TOKEN_ROLES", "operator,config-admin"));
-        await("the API", () -> !get("/readyz").isEmpty());
+        await("the first round", () -> get("/readyz").contains("\"ready\":true"));
 
         String token = run(
                         "dev.trimtab.cli.TrimtabCli",
@@ -206,8 +211,7 @@ class GatewayVantagesIT {
                 .contains("trimtab_reports_refused_total{reason=\"" + reason + "\",vantage=\"" + vantage + "\"}");
     }
 
-    @Test
-    void an_agent_at_a_gateway_loads_no_Hazelcast_classes() {
+    private void assertLoadsNoHazelcastClasses() {
         await(
                 "reports of all agents",
                 () -> VANTAGES.stream().allMatch(name -> overview(name).contains("\"fresh\":true")));
@@ -319,12 +323,13 @@ class GatewayVantagesIT {
                 log);
     }
 
+    /** @param keys for each vantage that has a key, the end of its entry: {@code , publicKey: "…"} */
     private String configuration(Map<String, String> keys) {
         StringBuilder vantages = new StringBuilder();
         int asn = 64500;
-        for (Map.Entry<String, String> one : keys.entrySet()) {
-            vantages.append("  - { name: %s, region: default, network: AS%d, %s }\n"
-                    .formatted(one.getKey(), asn++, one.getValue()));
+        for (String vantage : VANTAGES) {
+            vantages.append("  - { name: %s, region: default, network: AS%d%s }\n"
+                    .formatted(vantage, asn++, keys.getOrDefault(vantage, "")));
         }
         return """
                 apiVersion: trimtab.dev/v1

@@ -13,7 +13,6 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,12 +27,6 @@ class StaticStabilityIT {
     Path folder;
 
     private final Deque<AutoCloseable> open = new ArrayDeque<>();
-    private PostgresServer postgres;
-
-    @BeforeEach
-    void start_postgres() {
-        postgres = opened(PostgresServer.start());
-    }
 
     @AfterEach
     void stop_everything() throws Exception {
@@ -49,6 +42,7 @@ class StaticStabilityIT {
 
     @Test
     void the_last_running_controller_keeps_answering_with_the_last_good_plan() throws Exception {
+        PostgresServer postgres = opened(PostgresServer.start());
         Edge edgeA = opened(new Edge());
         SmallFleet fleet = opened(new SmallFleet(folder, 3, 1, 3, "-Xmx160m"));
         fleet.share(postgres);
@@ -124,6 +118,7 @@ class StaticStabilityIT {
 
     @Test
     void a_controller_that_starts_alone_answers_from_disk_reports_the_problems_and_recovers() throws Exception {
+        PostgresServer postgres = opened(PostgresServer.start());
         PowerDnsServer pdns = opened(PowerDnsServer.start("pdns.example."));
         SwitchableRelay api = opened(new SwitchableRelay(
                 new InetSocketAddress(pdns.api().getHost(), pdns.api().getPort())));
@@ -192,6 +187,7 @@ class StaticStabilityIT {
 
     @Test
     void a_follower_outside_the_cluster_serves_the_leaders_plans() throws Exception {
+        PostgresServer postgres = opened(PostgresServer.start());
         SmallFleet fleet = opened(new SmallFleet(folder, 2, 1, 3, "-Xmx160m"));
         fleet.share(postgres);
         fleet.start(0);
