@@ -157,19 +157,20 @@ final class ProblemsTest {
                 .anyMatch(problem -> problem.sentence().contains("every weight in region default is 0"));
     }
 
-    @Test
-    void an_invalid_address_is_reported_once() {
-        assertThat(problems(Example.small("address: shop.alpha.example.net", "address: \"edge a\"")))
+    @ParameterizedTest(name = "{1} -> {2}")
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '`',
+            value = {
+                "address: shop.alpha.example.net | address: \"edge a\" | expected a DNS name, an IP address, or a list",
+                // Names that use the invalid probe do not also report it as missing.
+                "source: status | source: statsu | did you mean 'status'?",
+                "eu: { continents: [EU] } | `eu: { users: 60% }\n  na: { users: 50% }` | 110 %"
+            })
+    void one_mistake_causes_only_one_problem(String piece, String instead, String sentence) {
+        assertThat(problems(Example.small(piece, instead)))
                 .singleElement()
-                .satisfies(problem ->
-                        assertThat(problem.sentence()).contains("expected a DNS name, an IP address, or a list"));
-    }
-
-    @Test
-    void an_invalid_probe_is_not_also_reported_as_missing() {
-        assertThat(problems(Example.small("source: status", "source: statsu")))
-                .singleElement()
-                .satisfies(problem -> assertThat(problem.sentence()).contains("did you mean 'status'?"));
+                .satisfies(problem -> assertThat(problem.sentence()).contains(sentence));
     }
 
     @Test
@@ -196,13 +197,6 @@ final class ProblemsTest {
                     assertThat(problem.path()).isEqualTo("names[1].name");
                     assertThat(problem.sentence()).contains("steered by an earlier entry");
                 });
-    }
-
-    @Test
-    void users_of_regions_add_up_to_at_most_100_percent() {
-        assertThat(problems(Example.small("eu: { continents: [EU] }", "eu: { users: 60% }\n  na: { users: 50% }")))
-                .singleElement()
-                .satisfies(problem -> assertThat(problem.sentence()).contains("110 %"));
     }
 
     @Test

@@ -21,6 +21,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ConfirmedAdoptionTest {
     private static final String LEGACY = "www.steer.example.com. 300 CNAME legacy.example.org.";
@@ -70,24 +72,16 @@ class ConfirmedAdoptionTest {
         assertRefused(Optional.of(digest), "have changed since you confirmed them");
     }
 
-    @Test
-    void records_managed_by_external_dns_are_not_replaced() {
+    @ParameterizedTest
+    @CsvSource({
+        "cname-www.steer.example.com, 300, 'heritage=external-dns,external-dns/owner=prod', heritage=external-dns",
+        "_owner.cname.www.steer.example.com, 60, *octodns*, octoDNS manages www.steer.example.com."
+    })
+    void records_managed_by_another_tool_are_not_replaced(String owner, int ttl, String text, String reason) {
         provider.putForeign(Rounds.WWW, LEGACY);
-        provider.putForeign(
-                SteeredName.of("cname-www.steer.example.com"),
-                "cname-www.steer.example.com. 300 TXT \"heritage=external-dns,external-dns/owner=prod\"");
+        provider.putForeign(SteeredName.of(owner), "%s. %d TXT \"%s\"".formatted(owner, ttl, text));
 
-        assertRefused(Optional.empty(), "heritage=external-dns");
-    }
-
-    @Test
-    void records_managed_by_octo_dns_are_not_replaced() {
-        provider.putForeign(Rounds.WWW, LEGACY);
-        provider.putForeign(
-                SteeredName.of("_owner.cname.www.steer.example.com"),
-                "_owner.cname.www.steer.example.com. 60 TXT \"*octodns*\"");
-
-        assertRefused(Optional.empty(), "octoDNS manages www.steer.example.com.");
+        assertRefused(Optional.empty(), reason);
     }
 
     @Test

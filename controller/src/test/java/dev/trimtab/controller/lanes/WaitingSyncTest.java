@@ -49,6 +49,8 @@ import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** A plan waits for a thread of the real lanes while something happens. It is written only if it would also be offered now. */
 class WaitingSyncTest {
@@ -175,9 +177,10 @@ class WaitingSyncTest {
         assertThat(provider.calls()).isPositive().isEqualTo(calls.get());
     }
 
-    @Test
-    void a_freeze_stops_it() {
-        freeze(Intervention.Freeze.Scope.EVERYTHING);
+    @ParameterizedTest
+    @EnumSource(names = {"EVERYTHING", "WRITES"})
+    void a_freeze_or_a_release_stops_it(Intervention.Freeze.Scope scope) {
+        freeze(scope);
         assertThat(written()).isEmpty();
     }
 
@@ -193,12 +196,6 @@ class WaitingSyncTest {
     void a_pin_that_has_ended_does_not_pass_a_freeze() {
         want(2, Move.OPERATOR);
         freeze(Intervention.Freeze.Scope.EVERYTHING);
-        assertThat(written()).isEmpty();
-    }
-
-    @Test
-    void a_release_stops_it() {
-        freeze(Intervention.Freeze.Scope.WRITES);
         assertThat(written()).isEmpty();
     }
 
