@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.contract.PlanStoreContract;
 import dev.trimtab.core.intervention.Intervention;
 import dev.trimtab.core.name.CdnId;
+import dev.trimtab.core.name.ProviderId;
 import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.name.Shares;
 import dev.trimtab.core.name.SteeredName;
@@ -14,17 +15,22 @@ import dev.trimtab.core.plan.TargetState;
 import dev.trimtab.core.plan.TargetStates;
 import dev.trimtab.core.port.PlanStore.Memory;
 import dev.trimtab.core.spec.FailureClass;
+import dev.trimtab.core.verify.Convergence;
 import dev.trimtab.operations.alert.Alert;
 import dev.trimtab.operations.alert.AlertState;
 import dev.trimtab.operations.alert.Notification;
 import dev.trimtab.operations.alert.NotificationQueue;
 import dev.trimtab.operations.audit.AuditEntry;
+import dev.trimtab.operations.audit.AuditLink;
 import dev.trimtab.operations.contract.DrillStoreContract;
 import dev.trimtab.operations.drill.Drill;
+import dev.trimtab.operations.drill.DrillApproval;
+import dev.trimtab.operations.drill.DrillFinding;
 import dev.trimtab.operations.drill.DrillLimits;
 import dev.trimtab.operations.drill.DrillMeasurements;
 import dev.trimtab.operations.drill.DrillOutcome;
 import dev.trimtab.operations.drill.DrillRun;
+import dev.trimtab.operations.drill.Exposure;
 import dev.trimtab.operations.port.NoticeStore;
 import java.io.IOException;
 import java.io.InputStream;
@@ -33,6 +39,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -72,6 +79,9 @@ class StoredBytesTest {
         }
         row(notices(), NotificationJson::json, NotificationJson::read);
         row(NoticeStore.State.EMPTY, NotificationJson::json, NotificationJson::read);
+        for (DrillRun run : runsOfEveryKind()) {
+            row(run, DrillJson::json, DrillJson::read);
+        }
         try (InputStream stored = Objects.requireNonNull(getClass().getResourceAsStream("/stored-rows.jsonl"))) {
             assertThat(rows)
                     .containsExactlyElementsOf(new String(stored.readAllBytes(), StandardCharsets.UTF_8)
@@ -91,6 +101,43 @@ class StoredBytesTest {
         List<LocalJournal.Line> lines = new ArrayList<>();
         new LocalJournal(file).transferTo(lines::addAll);
         assertThat(lines).containsExactly(new LocalJournal.Line.Audited(entry));
+    }
+
+    @Test
+    void the_lines_of_a_backup_keep_their_bytes_and_their_meaning(@TempDir Path folder) throws IOException {
+        List<String> lines = """
+            {"row":"configuration","revision":1,"at":1000,"actor":"anna","reason":"the first","text":"kind: Config\\n"}
+            {"row":"damaged-configuration","revision":2,"at":2000,"actor":"bob","reason":"next","text":"ki","seal":"0"}
+            {"row":"decision","controller":"a","at":3000,"position":4,"name":"www.steer.example.com.",\
+            "type":"decision.made","sentence":"because","facts":{"k":"v"}}
+            {"row":"audit","controller":"a","sequence":1,"previous":"00","id":"e-1","at":5000,"actor":"anna",\
+            "action":"drain.start","subject":"drain-1","sentence":"drains edge-a","hash":"11","heads":{"b":"22"}}
+            """.lines().toList();
+        BackupFile.write(folder.resolve("earlier"), StateFile.json().createObjectNode(), earlier -> {
+            for (String line : lines) {
+                earlier.line(StateFile.parse(line));
+            }
+        });
+        StoreAddress address = new StoreAddress.Embedded(folder.resolve("trimtab.db"));
+
+        Restore.from(folder.resolve("earlier"), address, false, NOW);
+        Backup.write(address, folder.resolve("again"), NOW);
+
+        List<String> again = new ArrayList<>();
+        BackupFile.read(folder.resolve("again"), line -> again.add(line.toString()));
+        assertThat(again).isEqualTo(lines);
+        try (Store store = Store.open(address, folder, "a", () -> NOW, event -> {})) {
+            assertThat(store.configurations().revision(1))
+                    .contains(new Configurations.Revision(
+                            1, Instant.ofEpochSecond(1), "anna", "the first", "kind: Config\n"));
+            assertThat(store.decisions().of(WWW, 10))
+                    .containsExactly(new Decisions.Entry(
+                            Instant.ofEpochSecond(3), "a", "decision.made", "because", "{\"k\":\"v\"}"));
+            AuditEntry entry =
+                    new AuditEntry("e-1", Instant.ofEpochSecond(5), "anna", "drain.start", "drain-1", "drains edge-a");
+            assertThat(store.audit().chains().get("a"))
+                    .containsExactly(new AuditLink("a", 1, "00", entry, new TreeMap<>(Map.of("b", "22")), "11"));
+        }
     }
 
     private <T> void row(T value, Function<T, ? extends JsonNode> write, Function<JsonNode, T> read) {
@@ -170,6 +217,72 @@ class StoredBytesTest {
                                 Optional.of(Duration.ofMillis(1_500)), Optional.empty(), Optional.of(Duration.ZERO)),
                         List.of(new DrillRun.Entry(NOW.plusSeconds(9), "users left")),
                         new DrillOutcome(DrillOutcome.By.COMPLETED, "as planned")));
+    }
+
+    /** Stored names follow the order of a record's components. These values differ, so that another order shows. */
+    private static List<DrillRun> runsOfEveryKind() {
+        TreeSet<RegionId> all = new TreeSet<>();
+        List<DrillRun> runs = new ArrayList<>();
+        for (Drill drill : List.of(
+                new Drill.FullFailover(List.of(WWW), A, all, minutes(1), minutes(2), minutes(30)),
+                new Drill.StandbyWarm(WWW, A, all, 200, minutes(1), minutes(2), minutes(30)),
+                new Drill.OriginOnly(WWW, A, all, 800, minutes(1), minutes(2), minutes(30)),
+                new Drill.Tabletop(WWW, A, all, "an-incident"),
+                new Drill.CanaryRecord(WWW, A, all),
+                new Drill.Access(WWW, A, all, Optional.of("on-call"), minutes(15)))) {
+            runs.add(DrillRun.accepted(
+                    "drill-3", drill, DrillLimits.USUAL, "ops", "weekly", new TreeMap<>(), new TreeMap<>(), NOW));
+        }
+        Exposure exposure = new Exposure(B, List.of("no WAF"), 5_000, 9_000, NOW, Optional.of(NOW.plusSeconds(1)));
+        runs.add(new DrillRun(
+                "failover-1",
+                2,
+                new Drill.RealFailover(
+                        List.of(WWW), 3, A, all, List.of(exposure), List.of("anna"), List.of("drain-1"), "d1ge57"),
+                new DrillLimits(
+                        minutes(1),
+                        minutes(2),
+                        minutes(3),
+                        Optional.of(minutes(4)),
+                        Optional.of(minutes(5)),
+                        Optional.of(new DrillLimits.Guardrails(
+                                Optional.of(150), Optional.of(Duration.ofMillis(800)), Optional.of(2_000L)))),
+                "trimtab",
+                "edge-a fails",
+                NOW,
+                DrillRun.Stage.HOLDING,
+                NOW.plusSeconds(2),
+                NOW.plusSeconds(3),
+                new TreeMap<>(Map.of(EU, shares(5_000, 5_000))),
+                new TreeMap<>(Map.of(EU, shares(1_000, 9_000))),
+                Optional.empty(),
+                new DrillMeasurements(
+                        Optional.of(minutes(6)),
+                        Optional.of(minutes(7)),
+                        Optional.of(minutes(8)),
+                        Optional.of(minutes(9)),
+                        Optional.of(minutes(10)),
+                        new TreeMap<>(Map.of(new ProviderId("dns"), minutes(11))),
+                        List.of(new Convergence.Point(minutes(12), 2, 3)),
+                        Optional.of(100),
+                        Optional.of(200),
+                        Optional.of(300),
+                        Optional.of(400L),
+                        true,
+                        List.of(new DrillMeasurements.Sample(NOW, 500, Optional.of(600), Optional.of(700L)))),
+                List.of(),
+                Optional.of(new DrillApproval(2, NOW.plusSeconds(4), List.of(new DrillApproval.Given("bob", NOW)))),
+                Optional.of(new DrillRun.Pause(NOW.plusSeconds(5), NOW.plusSeconds(6))),
+                List.of(new DrillFinding(
+                        "1",
+                        "copy the rules",
+                        Optional.of(new DrillFinding.Task("security", LocalDate.of(2027, 1, 31), "ops", NOW)),
+                        Optional.of(new DrillFinding.Closed("carl", NOW.plusSeconds(7), "copied"))))));
+        return runs;
+    }
+
+    private static Duration minutes(int count) {
+        return Duration.ofMinutes(count);
     }
 
     private static Shares shares(int a, int b) {
