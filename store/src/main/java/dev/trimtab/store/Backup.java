@@ -28,8 +28,8 @@ public final class Backup {
     /** Key of the first line, where versions before schema 9 ignore it. */
     static final String ENROLLED_KEYS = "enrolledKeys";
 
-    static final RecordMapper RECORDS =
-            new RecordMapper().names(SqlReplacedRecords.Row.class, "name provider at actor raw seal");
+    static final StoredJson JSON =
+            new StoredJson().names(SqlReplacedRecords.Row.class, "name provider at actor raw seal");
 
     private Backup() {}
 
@@ -70,7 +70,7 @@ public final class Backup {
         ArrayNode replacedRecords = head.putArray(REPLACED_RECORDS);
         ArrayNode damagedReplacedRecords = head.putArray(DAMAGED_REPLACED_RECORDS);
         SqlReplacedRecords.all(handle)
-                .forEach(row -> (row.intact() ? replacedRecords : damagedReplacedRecords).add(RECORDS.write(row)));
+                .forEach(row -> (row.intact() ? replacedRecords : damagedReplacedRecords).add(JSON.write(row)));
         head.set(ENROLLED_KEYS, EnrolledKeys.json(EnrolledKeys.all(handle)));
         long[] counts = new long[6];
         try {

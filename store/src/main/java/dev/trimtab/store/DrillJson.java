@@ -20,7 +20,7 @@ import java.time.LocalDate;
 
 /** A drill run as JSON. */
 final class DrillJson {
-    private static final RecordMapper RECORDS = new RecordMapper()
+    private static final StoredJson JSON = new StoredJson()
             .names(
                     DrillRun.class,
                     "id revision drill limits actor reason requestedAt stage since renewedAt before during ending"
@@ -86,8 +86,8 @@ final class DrillJson {
     private DrillJson() {}
 
     static ObjectNode json(DrillRun run) {
-        ObjectNode node = RECORDS.write(run);
-        node.set("drill", RecordMapper.first(node.path("drill"), "name", "cdn", "regions"));
+        ObjectNode node = JSON.write(run);
+        node.set("drill", StoredJson.first(node.path("drill"), "name", "cdn", "regions"));
         if (run.findings().isEmpty()) {
             node.remove("findings");
         }
@@ -110,6 +110,6 @@ final class DrillJson {
                 && drill.path("kind").asText().equals(GUARDED)) {
             drill.put("kind", Drill.Kind.LIVE_DRAIN.word());
         }
-        return RECORDS.read(plain, DrillRun.class);
+        return JSON.read(plain, DrillRun.class);
     }
 }

@@ -25,7 +25,7 @@ public final class EnrolledKeys {
     private static final Logger LOG = LoggerFactory.getLogger(EnrolledKeys.class);
     private static final Comparator<Row> ORDER =
             Comparator.comparingLong(Row::at).thenComparing(Row::vantage);
-    private static final RecordMapper JSON = new RecordMapper().names(Row.class, "vantage at actor key seal");
+    private static final StoredJson JSON = new StoredJson().names(Row.class, "vantage at actor key seal");
 
     private final Availability availability;
     private final String where;

@@ -31,8 +31,8 @@ final class LocalJournal {
     /** Far more than operators enter by hand during an outage. */
     static final int LINES_MAX = 1_000;
 
-    private static final RecordMapper RECORDS =
-            new RecordMapper().names(AuditEntry.class, "id at actor action subject sentence");
+    private static final StoredJson JSON =
+            new StoredJson().names(AuditEntry.class, "id at actor action subject sentence");
 
     private final Path file;
     private final List<Line> lines = new ArrayList<>();
@@ -190,7 +190,7 @@ final class LocalJournal {
             case Line.Put put -> node.put("do", "put").set("intervention", put.stored());
             case Line.Changed changed ->
                 node.put("do", "end").set("intervention", StoredInterventionJson.json(changed.intervention()));
-            case Line.Audited audited -> node.put("do", "audit").setAll(RECORDS.write(audited.entry()));
+            case Line.Audited audited -> node.put("do", "audit").setAll(JSON.write(audited.entry()));
         }
         return node;
     }
@@ -204,7 +204,7 @@ final class LocalJournal {
         return switch (node.path("do").asText()) {
             case "put" -> put(node);
             case "end" -> new Line.Changed(StoredInterventionJson.read(node.path("intervention")));
-            case "audit" -> new Line.Audited(RECORDS.read(node, AuditEntry.class));
+            case "audit" -> new Line.Audited(JSON.read(node, AuditEntry.class));
             default -> {
                 // A later version may accept other commands here. They become freezes.
                 if (node.path("intervention").isObject()) {

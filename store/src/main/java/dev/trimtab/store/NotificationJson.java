@@ -30,7 +30,7 @@ final class NotificationJson {
 
     private static final String NEWER_ALERTS = "newer";
 
-    private static final RecordMapper RECORDS = new RecordMapper()
+    private static final StoredJson JSON = new StoredJson()
             .names(Stored.class, "posted waiting waitingFor")
             .names(AlertState.Entry.class, "situation seenAt told smallerSince")
             .names(NotificationQueue.Waiting.class, "notice attempts notBefore")
@@ -72,7 +72,7 @@ final class NotificationJson {
         TreeMap<String, List<NotificationQueue.Waiting>> others = new TreeMap<>();
         state.queues().forEach((route, queue) -> others.put(route, queue.waiting()));
         others.remove(WEBHOOK);
-        return RECORDS.write(new Stored(
+        return JSON.write(new Stored(
                 List.copyOf(state.alerts().entries().values()),
                 state.queue(WEBHOOK).waiting(),
                 others));
@@ -109,7 +109,7 @@ final class NotificationJson {
                 JsonNode known = knowsNotice(row.path("told"))
                         ? row
                         : row.<ObjectNode>deepCopy().without("told");
-                AlertState.Entry entry = RECORDS.read(known, AlertState.Entry.class);
+                AlertState.Entry entry = JSON.read(known, AlertState.Entry.class);
                 posted.put(entry.alert().key(), entry);
             }
         });
@@ -123,7 +123,7 @@ final class NotificationJson {
         List<NotificationQueue.Waiting> waiting = new ArrayList<>();
         rows.forEach(row -> {
             if (knowsNotice(row.path("notice"))) {
-                waiting.add(RECORDS.read(row, NotificationQueue.Waiting.class));
+                waiting.add(JSON.read(row, NotificationQueue.Waiting.class));
             }
         });
         return new NotificationQueue(waiting);

@@ -29,7 +29,7 @@ final class PlanningStateJson {
     /** The hold-down of a CDN in an unknown state. The planner replaces it with that of the configuration. */
     private static final Duration HOLD_DOWN = Duration.ofMinutes(20);
 
-    private static final RecordMapper RECORDS = new RecordMapper()
+    private static final StoredJson JSON = new StoredJson()
             .strict()
             .names(Stored.class, "publication places changes drift")
             .names(Published.class, "generation move at regions")
@@ -99,7 +99,7 @@ final class PlanningStateJson {
     private PlanningStateJson() {}
 
     static ObjectNode json(Memory memory) {
-        ObjectNode node = RECORDS.write(
+        ObjectNode node = JSON.write(
                 new Stored(memory.publication().map(Published::of), List.of(), memory.changes(), memory.drift()));
         memory.targetStates()
                 .byRegionAndCdn()
@@ -108,19 +108,19 @@ final class PlanningStateJson {
     }
 
     private static ObjectNode json(TargetStates.Key key, StateWithRelapses place) {
-        ObjectNode node = RECORDS.write(key).setAll(RECORDS.write(place.relapses()));
+        ObjectNode node = JSON.write(key).setAll(JSON.write(place.relapses()));
         if (!place.cache().equals(Cache.WARM)) {
-            node.setAll(RECORDS.write(place.cache()));
+            node.setAll(JSON.write(place.cache()));
         }
         return switch (place.state()) {
             case TargetState.In in -> node.put("standing", "in");
             case TargetState.Returning returning ->
-                node.put("standing", "returning").setAll(RECORDS.write(returning));
-            case TargetState.Eased eased -> node.put("standing", "eased").setAll(RECORDS.write(eased));
-            case TargetState.Out out -> node.put("standing", "out").setAll(RECORDS.write(Failed.of(out)));
+                node.put("standing", "returning").setAll(JSON.write(returning));
+            case TargetState.Eased eased -> node.put("standing", "eased").setAll(JSON.write(eased));
+            case TargetState.Out out -> node.put("standing", "out").setAll(JSON.write(Failed.of(out)));
             case TargetState.Drained drained -> {
                 node.put("standing", "drained").put("by", drained.interventionId());
-                drained.failed().ifPresent(out -> node.setAll(RECORDS.write(Failed.of(out))));
+                drained.failed().ifPresent(out -> node.setAll(JSON.write(Failed.of(out))));
                 yield node;
             }
         };
@@ -146,18 +146,18 @@ final class PlanningStateJson {
         if (!node.isObject() || node.path("publication").isNull()) {
             throw new IllegalArgumentException("the plan of " + name + " is not an object");
         }
-        Stored stored = RECORDS.read(node, Stored.class);
+        Stored stored = JSON.read(node, Stored.class);
         TreeMap<TargetStates.Key, StateWithRelapses> places = new TreeMap<>();
         for (ObjectNode place : stored.places) {
             // Earlier versions store neither this time nor a cache.
             place.putIfAbsent("backAt", place.textNode(Instant.EPOCH.toString()));
-            TargetStates.Key key = RECORDS.read(place, TargetStates.Key.class);
+            TargetStates.Key key = JSON.read(place, TargetStates.Key.class);
             places.put(
                     key,
                     new StateWithRelapses(
                             standing(key, place, stored.publication),
-                            RECORDS.read(place, TargetState.Relapses.class),
-                            place.has("cacheAt") ? RECORDS.read(place, Cache.class) : Cache.WARM));
+                            JSON.read(place, TargetState.Relapses.class),
+                            place.has("cacheAt") ? JSON.read(place, Cache.class) : Cache.WARM));
         }
         return new Memory(
                 stored.publication.map(published -> published.publication(name)),
@@ -169,18 +169,18 @@ final class PlanningStateJson {
     private static TargetState standing(TargetStates.Key key, ObjectNode place, Optional<Published> published) {
         return switch (text(place, "standing")) {
             case "in" -> new TargetState.In();
-            case "eased" -> RECORDS.read(place, TargetState.Eased.class);
-            case "out" -> RECORDS.read(place, Failed.class).out();
+            case "eased" -> JSON.read(place, TargetState.Eased.class);
+            case "out" -> JSON.read(place, Failed.class).out();
             case "returning" -> {
                 // Earlier versions do not store when the return began.
                 place.putIfAbsent("since", place.get("steppedAt"));
-                yield RECORDS.read(place, TargetState.Returning.class);
+                yield JSON.read(place, TargetState.Returning.class);
             }
             case "drained" ->
                 new TargetState.Drained(
                         text(place, "by"),
                         place.has("since")
-                                ? Optional.of(RECORDS.read(place, Failed.class).out())
+                                ? Optional.of(JSON.read(place, Failed.class).out())
                                 : Optional.empty());
             default -> unchanged(key, place, published);
         };

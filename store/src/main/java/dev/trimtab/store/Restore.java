@@ -220,7 +220,7 @@ public final class Restore {
     }
 
     private static SqlReplacedRecords.Row replacedRecords(JsonNode node) {
-        return Backup.RECORDS.read(node, SqlReplacedRecords.Row.class);
+        return Backup.JSON.read(node, SqlReplacedRecords.Row.class);
     }
 
     private static long plans(

@@ -20,7 +20,7 @@ import java.util.TreeSet;
 final class StoredInterventionJson {
     private static final Instant NO_END = Instant.parse("9999-12-31T23:59:59Z");
 
-    private static final RecordMapper RECORDS = new RecordMapper()
+    private static final StoredJson JSON = new StoredJson()
             .names(Claim.class, "actor reason since until overridesRules ended")
             .annotate(Intervention.class, Kinds.class)
             .names(Intervention.Drain.class, "id cdn names regions lastResort claim")
@@ -51,13 +51,13 @@ final class StoredInterventionJson {
     }
 
     static ObjectNode json(Intervention intervention) {
-        ObjectNode node = RECORDS.write(intervention);
+        ObjectNode node = JSON.write(intervention);
         node.setAll((ObjectNode) node.remove("claim"));
         if (intervention instanceof Intervention.Freeze freeze && inFirstVersion(freeze.scope()) != freeze.scope()) {
             node.put("scope", inFirstVersion(freeze.scope()).name())
                     .put("release", freeze.scope().name());
         }
-        return RecordMapper.first(
+        return StoredJson.first(
                 node, "id", "actor", "reason", "since", "until", "ended", "overridesRules", "kind", "scope", "release");
     }
 
@@ -144,6 +144,6 @@ final class StoredInterventionJson {
         if (stored.has("release")) {
             node.set("scope", stored.get("release"));
         }
-        return RECORDS.read(node, Intervention.class);
+        return JSON.read(node, Intervention.class);
     }
 }

@@ -29,7 +29,7 @@ import dev.trimtab.operations.drill.Exposure;
 import dev.trimtab.operations.port.ReplacedRecords;
 import dev.trimtab.operations.schedule.DrillCoverage;
 import dev.trimtab.operations.status.PublicStatus;
-import dev.trimtab.sim.render.RecordWriter;
+import dev.trimtab.sim.render.JsonOutput;
 import dev.trimtab.store.StoreState;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -48,7 +48,7 @@ final class ApiJson {
             + " overrideRules=claim.overridesRules";
 
     /** If you rename a component of one of these records, every test of the API fails until you name it here. */
-    private static final ObjectMapper MAPPER = new RecordWriter()
+    private static final ObjectMapper MAPPER = new JsonOutput()
             .as(Verdict.State.class, Enum::name)
             .as(HealthState.class, Enum::name)
             .as(Duration.class, Duration::toMillis)

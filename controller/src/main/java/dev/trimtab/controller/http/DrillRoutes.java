@@ -13,7 +13,7 @@ import dev.trimtab.operations.drill.DrillRun;
 import dev.trimtab.operations.round.DrillPreflight;
 import dev.trimtab.operations.schedule.DrillCoverage;
 import dev.trimtab.operations.schedule.DrillTemplates;
-import dev.trimtab.sim.render.RecordWriter;
+import dev.trimtab.sim.render.JsonOutput;
 import dev.trimtab.sim.shadow.ShadowDrill;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -254,7 +254,7 @@ final class DrillRoutes {
                         run,
                         actor,
                         finding.orElse(
-                                next.timeline().getLast().sentence() + ", in stage " + RecordWriter.word(run.stage())));
+                                next.timeline().getLast().sentence() + ", in stage " + JsonOutput.word(run.stage())));
             }
             if (StoreResponses.write(() -> ports.drills().runs().put(next))) {
                 if (finding.isEmpty()) {

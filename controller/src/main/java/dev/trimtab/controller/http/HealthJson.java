@@ -16,7 +16,7 @@ import dev.trimtab.link.message.TargetSample;
 import dev.trimtab.operations.status.ActiveProblems;
 import dev.trimtab.operations.status.CdnTraffic;
 import dev.trimtab.operations.status.UnreadyTarget;
-import dev.trimtab.sim.render.RecordWriter;
+import dev.trimtab.sim.render.JsonOutput;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.time.Instant;
@@ -86,9 +86,7 @@ final class HealthJson {
                 .put("network", vantage.network())
                 .put(
                         "why",
-                        vantage.muted()
-                                .map(mute -> RecordWriter.word(mute.why()))
-                                .orElse("silent"))
+                        vantage.muted().map(mute -> JsonOutput.word(mute.why())).orElse("silent"))
                 .put("reason", vantage.muted().map(VantageEjection::reason).orElse(silent));
     }
 

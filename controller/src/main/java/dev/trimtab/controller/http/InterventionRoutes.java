@@ -9,7 +9,7 @@ import dev.trimtab.core.status.RoundView;
 import dev.trimtab.operations.audit.AuditEntry;
 import dev.trimtab.operations.port.InterventionStore.Durability;
 import dev.trimtab.operations.whatif.Destination;
-import dev.trimtab.sim.render.RecordWriter;
+import dev.trimtab.sim.render.JsonOutput;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Instant;
@@ -60,7 +60,7 @@ final class InterventionRoutes {
         }
 
         String word() {
-            return RecordWriter.word(this);
+            return JsonOutput.word(this);
         }
 
         /** As in the names of operations, such as {@code startDrain}. */
@@ -111,7 +111,7 @@ final class InterventionRoutes {
     private JsonObject shown(Intervention one) {
         return InterventionJson.of(
                         one, ports.clock().instant(), ports.view().get().flatMap(RoundView::lease))
-                .put("durable", RecordWriter.word(ports.interventions().durability(one.id())));
+                .put("durable", JsonOutput.word(ports.interventions().durability(one.id())));
     }
 
     /** @param shown the intervention as {@link #one} and the answers to changes have it */
@@ -221,7 +221,7 @@ final class InterventionRoutes {
                         parsed.intervention(),
                         ports.clock().instant(),
                         parsed.plan.round().lease())
-                .put("durable", RecordWriter.word(durability))
+                .put("durable", JsonOutput.word(durability))
                 .put("plan", plan);
     }
 

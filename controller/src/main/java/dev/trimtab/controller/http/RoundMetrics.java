@@ -17,7 +17,7 @@ import dev.trimtab.operations.status.BlockedFailover;
 import dev.trimtab.operations.status.Blocker;
 import dev.trimtab.operations.status.JudgingNetworks;
 import dev.trimtab.operations.status.LargeInstallation;
-import dev.trimtab.sim.render.RecordWriter;
+import dev.trimtab.sim.render.JsonOutput;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -246,7 +246,7 @@ final class RoundMetrics {
                             "region",
                             region.value(),
                             "state",
-                            RecordWriter.word(state));
+                            JsonOutput.word(state));
                 }
             }
         }

@@ -17,7 +17,7 @@ import dev.trimtab.core.status.RoundView;
 import dev.trimtab.link.message.Assignment;
 import dev.trimtab.link.message.ReportCodec;
 import dev.trimtab.sim.recording.RecordingReader;
-import dev.trimtab.sim.render.RecordWriter;
+import dev.trimtab.sim.render.JsonOutput;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -56,7 +56,7 @@ import java.util.TreeMap;
  * other error, such as a wrong checksum, means that the file is damaged.
  */
 public final class RecordingLines {
-    private static final ObjectMapper JSON = new RecordWriter()
+    private static final ObjectMapper JSON = new JsonOutput()
             .fields(VantageSpec.class, "vantage=id network=network.asn region")
             .fields(VantageEjection.class, "why since reason")
             .as(

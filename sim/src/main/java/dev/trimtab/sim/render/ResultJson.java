@@ -84,7 +84,7 @@ public final class ResultJson {
     }
 
     private static ObjectMapper replays() {
-        return new RecordWriter()
+        return new JsonOutput()
                 .as(Double.class, ResultJson::rounded)
                 .fields(Replays.Result.class, "id variant policy score expect=expectations")
                 .fields(Expectations.Result.class, "line rule result=outcome detail")
@@ -115,7 +115,7 @@ public final class ResultJson {
                 moment.now().decision(),
                 moment.explanation(),
                 moment.now().verdicts());
-        return new RecordWriter()
+        return new JsonOutput()
                 .fields(
                         Moment.class,
                         "id=snapshot.script.id variant at=snapshot.at defaultRegion=snapshot.defaultRegion inForce decision")
@@ -135,7 +135,7 @@ public final class ResultJson {
 
     /** @param reports how many the recordings contain */
     public static String of(Backtest.Result result, long reports) {
-        return new RecordWriter()
+        return new JsonOutput()
                 .as(Double.class, value -> BigDecimal.valueOf(value).setScale(DECIMALS, RoundingMode.HALF_UP))
                 .fields(
                         Backtested.class,
@@ -157,7 +157,7 @@ public final class ResultJson {
     }
 
     public static String of(TrialReport report) {
-        JsonNode json = new RecordWriter()
+        JsonNode json = new JsonOutput()
                 .fields(
                         TrialReport.class,
                         "from to sparedMinutes=spared lostMinutes=lost names moves movesDuringInterventions=intervened"
@@ -176,7 +176,7 @@ public final class ResultJson {
     }
 
     public static ArrayNode of(List<WhatIf.Row> rows) {
-        ArrayNode all = new RecordWriter()
+        ArrayNode all = new JsonOutput()
                 .as(Duration.class, Duration::toSeconds)
                 .fields(
                         WhatIf.Row.class,

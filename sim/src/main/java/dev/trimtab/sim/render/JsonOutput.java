@@ -37,10 +37,10 @@ import org.jspecify.annotations.Nullable;
  * constants are words, shares are basis points, and an empty {@code Optional} is null. A record is written only after its
  * fields were named, so neither a new nor a renamed component changes the output unnoticed.
  */
-public final class RecordWriter {
+public final class JsonOutput {
     private final SimpleModule forms = new SimpleModule();
 
-    public RecordWriter() {
+    public JsonOutput() {
         for (Class<?> type : List.of(
                 SteeredName.class,
                 HostName.class,
@@ -55,11 +55,11 @@ public final class RecordWriter {
                 LocalDate.class)) {
             as(type, Object::toString);
         }
-        as(Enum.class, RecordWriter::word);
+        as(Enum.class, JsonOutput::word);
         as(Shares.class, Shares::bp);
-        as(Optional.class, RecordWriter::content);
+        as(Optional.class, JsonOutput::content);
         as(Record.class, other -> {
-            throw new IllegalStateException(other.getClass() + " needs the names of its fields: RecordWriter.fields");
+            throw new IllegalStateException(other.getClass() + " needs the names of its fields: JsonOutput.fields");
         });
     }
 
@@ -69,7 +69,7 @@ public final class RecordWriter {
     }
 
     /** Writes another value in place of each value of a type. */
-    public <T> RecordWriter as(Class<T> type, Function<T, @Nullable Object> form) {
+    public <T> JsonOutput as(Class<T> type, Function<T, @Nullable Object> form) {
         forms.addSerializer(type, new JsonSerializer<>() {
             @Override
             public void serialize(T value, JsonGenerator out, SerializerProvider others) throws IOException {
@@ -91,7 +91,7 @@ public final class RecordWriter {
      *
      * @throws IllegalArgumentException when the record has no such method
      */
-    public RecordWriter fields(Class<? extends Record> type, String fields) {
+    public JsonOutput fields(Class<? extends Record> type, String fields) {
         List<Field> all = Arrays.stream(fields.split(" ", -1))
                 .map(field -> Field.of(type, field))
                 .toList();

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class RecordWriterTest {
+class JsonOutputTest {
     private record Step(Instant at) {}
 
     private record Move(CdnId cdn, Optional<Step> first, Optional<Step> last, List<String> names) {}
@@ -30,8 +30,7 @@ class RecordWriterTest {
             cdn* last* names*        | {"cdn":"edge-a","last":"*","names":["*"]}
             """)
     void only_the_named_fields_are_written(String fields, String json) {
-        JsonNode written =
-                new RecordWriter().fields(Move.class, fields).mapper().valueToTree(MOVE);
+        JsonNode written = new JsonOutput().fields(Move.class, fields).mapper().valueToTree(MOVE);
 
         assertThat(written).hasToString(json);
     }
@@ -39,13 +38,13 @@ class RecordWriterTest {
     @Test
     void a_renamed_component_fails_before_anything_is_written() {
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> new RecordWriter().fields(Move.class, "until=last.time"))
+                .isThrownBy(() -> new JsonOutput().fields(Move.class, "until=last.time"))
                 .withMessageEndingWith("Step has no method time for the field until");
     }
 
     @Test
     void a_record_without_named_fields_is_not_written() {
-        assertThatThrownBy(() -> new RecordWriter().mapper().valueToTree(MOVE))
+        assertThatThrownBy(() -> new JsonOutput().mapper().valueToTree(MOVE))
                 .hasMessageContaining("Move needs the names of its fields");
     }
 }

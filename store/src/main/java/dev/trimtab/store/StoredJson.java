@@ -45,7 +45,7 @@ import org.jspecify.annotations.Nullable;
  * Maps records to stored JSON and back. Names and times are texts. An empty {@code Optional} and {@code false} are left out.
  * Unknown fields are ignored, and missing lists and texts are empty.
  */
-final class RecordMapper {
+final class StoredJson {
     private final Map<Class<?>, List<String>> names = new HashMap<>();
 
     private final ObjectMapper json = JsonMapper.builder()
@@ -62,7 +62,7 @@ final class RecordMapper {
 
     private boolean strict;
 
-    RecordMapper() {
+    StoredJson() {
         for (Class<?> type : List.of(String.class, List.class, SortedSet.class, SortedMap.class)) {
             json.configOverride(type).setSetterInfo(JsonSetter.Value.forValueNulls(Nulls.AS_EMPTY));
         }
@@ -79,7 +79,7 @@ final class RecordMapper {
      *
      * @param stored the names, separated by spaces, in the order of the components
      */
-    RecordMapper names(Class<? extends Record> type, String stored) {
+    StoredJson names(Class<? extends Record> type, String stored) {
         List<String> all = List.of(stored.split(" "));
         if (all.size() != type.getRecordComponents().length) {
             throw new IllegalArgumentException(type + " has other components than " + stored);
@@ -89,25 +89,25 @@ final class RecordMapper {
     }
 
     /** Refuses a name, time or constant that is missing or not a text, and a null in a list or map. */
-    RecordMapper strict() {
+    StoredJson strict() {
         strict = true;
         json.setDefaultSetterInfo(JsonSetter.Value.forContentNulls(Nulls.FAIL));
         return this;
     }
 
     /** Adds the annotations of another class to a type. */
-    RecordMapper annotate(Class<?> type, Class<?> annotated) {
+    StoredJson annotate(Class<?> type, Class<?> annotated) {
         json.addMixIn(type, annotated);
         return this;
     }
 
     /** Stores a constant by its name. A name that this version does not know is read as the safest constant. */
-    <E extends Enum<E>> RecordMapper constant(Class<E> type, E safest) {
+    <E extends Enum<E>> StoredJson constant(Class<E> type, E safest) {
         return text(type, name -> UnknownContent.constant(type, name, safest));
     }
 
     /** Stores a value as the text that {@code toString} returns. */
-    <T> RecordMapper text(Class<T> type, Function<String, T> read) {
+    <T> StoredJson text(Class<T> type, Function<String, T> read) {
         json.registerModule(new SimpleModule()
                 .addSerializer(type, ToStringSerializer.instance)
                 .addDeserializer(type, new JsonDeserializer<>() {
