@@ -1,7 +1,7 @@
 package dev.trimtab.dns.server;
 
-import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.core.util.ByteArrayBuilder;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.trimtab.core.name.SteeredName;
@@ -30,18 +30,28 @@ import org.slf4j.LoggerFactory;
  */
 final class ZoneFile {
     private static final Logger LOG = LoggerFactory.getLogger(ZoneFile.class);
-    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final ObjectMapper JSON = ZoneRecordSetJson.JSON;
     private static final int FORMAT = 2;
     private static final int FIRST_FORMAT = 1;
 
-    /**
-     * Field that marks data from which names may be missing. Trimtab never removes it, since only people can know that
-     * all names are back.
-     */
-    private static final String LOST = "lost";
-
     /** Minimum number of journal entries before the complete copy is written again. */
     private static final int JOURNAL_MIN = 256;
+
+    /**
+     * The complete copy.
+     *
+     * @param lost whether names may be missing. Trimtab never removes this field, since only people can know that all names
+     *     are back
+     */
+    private record Copy(
+            @JsonProperty("format") int format,
+            @JsonProperty("zone") String zone,
+            @JsonProperty(value = "serial", required = true) long serial,
+
+            @JsonProperty("lost") @JsonInclude(JsonInclude.Include.NON_DEFAULT)
+            boolean lost,
+
+            @JsonProperty("sets") Iterable<JsonNode> sets) {}
 
     private final Path path;
     private final Path journal;
@@ -234,44 +244,33 @@ final class ZoneFile {
 
     /** One name at a time: the tree of all names would need ten times the memory of the file. */
     private byte[] render(long serial, Collection<ZoneRecordSet> held) throws IOException {
-        ByteArrayBuilder octets = new ByteArrayBuilder();
-        try (JsonGenerator json = JSON.createGenerator(octets)) {
-            json.writeStartObject();
-            json.writeNumberField("format", FORMAT);
-            json.writeStringField("zone", zone);
-            json.writeNumberField("serial", serial);
-            if (memory == ZoneData.Memory.LOST) {
-                json.writeBooleanField(LOST, true);
-            }
-            json.writeArrayFieldStart("sets");
-            for (ZoneRecordSet one : held) {
-                json.writeTree(ZoneRecordSetJson.node(one));
-            }
-            json.writeEndArray();
-            json.writeEndObject();
-        }
-        return octets.toByteArray();
+        Iterable<JsonNode> sets =
+                () -> held.stream().map(ZoneRecordSetJson::node).iterator();
+        return JSON.writeValueAsBytes(new Copy(FORMAT, zone, serial, memory == ZoneData.Memory.LOST, sets));
     }
 
     private long parse(JsonNode root, Map<SteeredName, ZoneRecordSet> into) {
+        // Another format may have other fields.
         int format = root.path("format").asInt();
         if (format != FORMAT && format != FIRST_FORMAT) {
             throw new IllegalArgumentException("format is not " + FORMAT);
         }
-        if (!zone.equals(root.path("zone").asText())) {
-            throw new IllegalArgumentException("the file contains zone " + root.path("zone") + ", not " + zone);
+        Copy copy = ZoneRecordSetJson.read(root, Copy.class);
+        if (!zone.equals(copy.zone)) {
+            throw new IllegalArgumentException(
+                    "the file contains zone " + ZoneRecordSetJson.quoted(copy.zone) + ", not " + zone);
         }
-        if (root.path(LOST).asBoolean()) {
+        if (copy.lost) {
             memory = ZoneData.Memory.LOST;
             LOG.warn(
                     "{} may lack names since it was once unreadable: queries for unknown names get SERVFAIL"
                             + " instead of NXDOMAIN",
                     path);
         }
-        for (JsonNode node : ZoneRecordSetJson.member(root, "sets")) {
+        for (JsonNode node : copy.sets) {
             ZoneRecordSet one = checked(ZoneRecordSetJson.parse(node));
             into.put(one.name(), one);
         }
-        return ZoneRecordSetJson.member(root, "serial").asLong();
+        return copy.serial;
     }
 }

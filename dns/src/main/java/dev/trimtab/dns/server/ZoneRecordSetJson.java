@@ -1,10 +1,14 @@
 package dev.trimtab.dns.server;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.HostName;
@@ -18,14 +22,103 @@ import dev.trimtab.result.FailureText;
 import io.netty.util.NetUtil;
 import java.net.InetAddress;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
-/** Converts a version of a name to and from JSON, for the disk and for other controllers. */
+/**
+ * A version of a name as JSON, for the disk and for other controllers. The fields of {@link Version} and {@link Content}
+ * stand side by side. No byte may change, because all copies of a zone break ties by comparing these lines.
+ */
 public final class ZoneRecordSetJson {
-    private static final ObjectMapper JSON = new ObjectMapper();
+    static final ObjectMapper JSON = new ObjectMapper()
+            .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+            .enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES)
+            .setDefaultSetterInfo(JsonSetter.Value.forContentNulls(Nulls.FAIL));
+
+    /** Format 1 has neither era nor revision. */
+    private record Version(
+            @JsonProperty("name") String name,
+            @JsonProperty("era") long era,
+            @JsonProperty("revision") long revision) {}
+
+    /** A retired name has none. */
+    private record Content(
+            @JsonProperty("type") String type,
+
+            @JsonProperty(value = "ttlSeconds", required = true)
+            long ttlSeconds,
+
+            @JsonProperty("mark") String mark,
+            @JsonProperty(ANSWERS) List<Share> shares) {
+        static Content of(RecordSet set) {
+            List<Share> shares = set.answers().stream().map(Share::of).toList();
+            return new Content(
+                    set.type().name(), set.ttl().toSeconds(), set.mark().text(), shares);
+        }
+
+        RecordSet at(SteeredName name) {
+            return new RecordSet(
+                    name,
+                    knownType(),
+                    Duration.ofSeconds(ttlSeconds),
+                    shares.stream().map(Share::answer).toList(),
+                    OwnershipMark.parse(mark)
+                            .orElseThrow(() -> new IllegalArgumentException("not a mark: " + quoted(mark))));
+        }
+
+        /** A name with a record type of a later version keeps its answers: without them, users would get none. */
+        private RecordType knownType() {
+            boolean addresses = shares.stream().anyMatch(share -> share.cname.isEmpty());
+            return Arrays.stream(RecordType.values())
+                    .filter(known -> known.name().equals(type))
+                    .findFirst()
+                    .orElse(addresses ? RecordType.ADDRESS : RecordType.CNAME);
+        }
+    }
+
+    @JsonInclude(JsonInclude.Include.NON_EMPTY)
+    private record Share(
+            @JsonProperty("cdn") String cdn,
+
+            @JsonProperty(value = "shareBp", required = true)
+            int shareBp,
+
+            @JsonProperty("cname") @JsonSetter(nulls = Nulls.AS_EMPTY)
+            String cname,
+
+            @JsonProperty("addresses") @JsonSetter(nulls = Nulls.AS_EMPTY)
+            List<String> addresses) {
+        static Share of(WeightedAnswer one) {
+            String cdn = one.cdn().value();
+            return switch (one.answer()) {
+                case Answer.Cname(HostName host) -> new Share(cdn, one.shareBp(), host.value(), List.of());
+                case Answer.Addresses(List<InetAddress> all) ->
+                    new Share(
+                            cdn,
+                            one.shareBp(),
+                            "",
+                            all.stream().map(InetAddress::getHostAddress).toList());
+            };
+        }
+
+        WeightedAnswer answer() {
+            Answer answer = cname.isEmpty()
+                    ? new Answer.Addresses(
+                            addresses.stream().map(Share::address).toList())
+                    : new Answer.Cname(new HostName(cname));
+            return new WeightedAnswer(new CdnId(cdn), answer, shareBp);
+        }
+
+        private static InetAddress address(String text) {
+            return Optional.ofNullable(NetUtil.createInetAddressFromIpAddressString(text))
+                    .orElseThrow(() -> new IllegalArgumentException("not an address: " + quoted(text)));
+        }
+    }
+
+    private static final String ANSWERS = "answers";
 
     private ZoneRecordSetJson() {}
 
@@ -43,97 +136,45 @@ public final class ZoneRecordSetJson {
         }
     }
 
-    static ObjectNode node(ZoneRecordSet held) {
-        ObjectNode node = JsonNodeFactory.instance.objectNode();
-        node.put("name", held.name().value());
-        node.put("era", held.era()).put("revision", held.revision());
-        held.set().ifPresent(set -> render(set, node));
+    static JsonNode node(ZoneRecordSet held) {
+        ObjectNode node = JSON.valueToTree(new Version(held.name().value(), held.era(), held.revision()));
+        held.set().ifPresent(set -> node.setAll(JSON.<ObjectNode>valueToTree(Content.of(set))));
         return node;
     }
 
-    private static void render(RecordSet set, ObjectNode node) {
-        node.put("type", set.type().name());
-        node.put("ttlSeconds", set.ttl().toSeconds());
-        node.put("mark", set.mark().text());
-        ArrayNode answers = node.putArray("answers");
-        for (WeightedAnswer answer : set.answers()) {
-            ObjectNode one = answers.addObject();
-            one.put("cdn", answer.cdn().value()).put("shareBp", answer.shareBp());
-            switch (answer.answer()) {
-                case Answer.Cname cname -> one.put("cname", cname.host().value());
-                case Answer.Addresses addresses -> {
-                    ArrayNode list = one.putArray("addresses");
-                    addresses.list().forEach(address -> list.add(address.getHostAddress()));
-                }
-            }
-        }
-    }
-
     static ZoneRecordSet parse(JsonNode node) {
-        // Format 1 has neither era nor revision.
-        long era = node.path("era").asLong(0);
-        long revision = node.path("revision").asLong(0);
-        SteeredName name = new SteeredName(text(node, "name"));
-        return new ZoneRecordSet(
-                name, era, revision, node.has("answers") ? Optional.of(set(name, node)) : Optional.empty());
+        Version version = read(node, Version.class);
+        SteeredName name = new SteeredName(version.name);
+        Optional<RecordSet> set =
+                node.has(ANSWERS) ? Optional.of(read(node, Content.class).at(name)) : Optional.empty();
+        return new ZoneRecordSet(name, version.era, version.revision, set);
     }
 
-    private static RecordSet set(SteeredName name, JsonNode node) {
-        List<WeightedAnswer> answers = new ArrayList<>();
-        for (JsonNode one : member(node, "answers")) {
-            answers.add(new WeightedAnswer(
-                    new CdnId(text(one, "cdn")),
-                    parseAnswer(one),
-                    member(one, "shareBp").asInt()));
+    /** @throws IllegalArgumentException when the JSON is not such a record; the message names the field */
+    static <T extends Record> T read(JsonNode node, Class<T> type) {
+        if (!node.isObject()) {
+            throw new IllegalArgumentException("not a JSON object");
         }
-        OwnershipMark mark = OwnershipMark.parse(text(node, "mark"))
-                .orElseThrow(() -> new IllegalArgumentException("not a mark: " + node.path("mark")));
-        return new RecordSet(
-                name,
-                type(text(node, "type"), answers),
-                Duration.ofSeconds(member(node, "ttlSeconds").asLong()),
-                answers,
-                mark);
+        try {
+            return JSON.treeToValue(node, type);
+        } catch (JsonMappingException wrong) {
+            String field = wrong.getPath().stream()
+                    .map(JsonMappingException.Reference::getFieldName)
+                    .filter(Objects::nonNull)
+                    .collect(Collectors.joining("."));
+            throw new IllegalArgumentException("'" + field + "' is missing, or of another type", wrong);
+        } catch (JsonProcessingException outOfRange) {
+            throw new IllegalArgumentException(oneLine(outOfRange), outOfRange);
+        }
     }
 
-    /** A name with a record type of a later version keeps its answers: without them, users would get none. */
-    private static RecordType type(String word, List<WeightedAnswer> answers) {
-        boolean names = answers.stream().allMatch(one -> one.answer() instanceof Answer.Cname);
-        return Arrays.stream(RecordType.values())
-                .filter(type -> type.name().equals(word))
-                .findFirst()
-                .orElse(names ? RecordType.CNAME : RecordType.ADDRESS);
-    }
-
-    private static Answer parseAnswer(JsonNode one) {
-        if (one.has("cname")) {
-            return new Answer.Cname(new HostName(text(one, "cname")));
-        }
-        List<InetAddress> addresses = new ArrayList<>();
-        for (JsonNode address : member(one, "addresses")) {
-            InetAddress parsed = NetUtil.createInetAddressFromIpAddressString(address.asText());
-            if (parsed == null) {
-                throw new IllegalArgumentException("not an address: " + address);
-            }
-            addresses.add(parsed);
-        }
-        return new Answer.Addresses(addresses);
+    /** With escapes, so that damaged text cannot break a line of the log. */
+    static String quoted(String text) {
+        return JSON.getNodeFactory().textNode(text).toString();
     }
 
     /** The first line of the exception's message. Jackson adds lines with the position. */
     static String oneLine(Exception exception) {
         return FailureText.of(exception).lines().findFirst().orElse("no reason given");
-    }
-
-    private static String text(JsonNode node, String key) {
-        return member(node, key).asText();
-    }
-
-    static JsonNode member(JsonNode node, String key) {
-        JsonNode value = node.get(key);
-        if (value == null) {
-            throw new IllegalArgumentException("'" + key + "' is missing");
-        }
-        return value;
     }
 }
