@@ -1,5 +1,6 @@
 package dev.trimtab.store;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.core.port.StoreException;
@@ -28,8 +29,19 @@ public final class Backup {
     /** Key of the first line, where versions before schema 9 ignore it. */
     static final String ENROLLED_KEYS = "enrolledKeys";
 
-    static final StoredJson JSON =
-            new StoredJson().names(SqlReplacedRecords.Row.class, "name provider at actor raw seal");
+    /** The stored names of an audit entry, also in the local journal. */
+    static final String AUDIT_ENTRY = "id at actor action subject sentence";
+
+    static final StoredJson JSON = new StoredJson()
+            .timesAsMillis()
+            .names(SqlReplacedRecords.Row.class, "name provider at actor raw seal")
+            .names(Configurations.Revision.class, "revision at actor reason text")
+            .names(DecisionRow.class, "controller at position name type sentence facts")
+            .names(AuditLink.class, "controller sequence previous entry heads hash")
+            .names(AuditEntry.class, AUDIT_ENTRY);
+
+    record DecisionRow(
+            String controller, long at, long position, String name, String type, String sentence, JsonNode facts) {}
 
     private Backup() {}
 
@@ -108,14 +120,7 @@ public final class Backup {
                         lines,
                         "SELECT controller, at_ms, position, name, type, sentence, facts FROM decision"
                                 + " ORDER BY at_ms, controller, position",
-                        row -> node("decision")
-                                .put("controller", row.getString(1))
-                                .put("at", row.getLong(2))
-                                .put("position", row.getLong(3))
-                                .put("name", row.getString(4))
-                                .put("type", row.getString(5))
-                                .put("sentence", row.getString(6))
-                                .set("facts", StateFile.parse(row.getString(7))));
+                        Backup::decision);
                 for (var chain : SqlAudit.chains(handle).values()) {
                     for (AuditLink link : chain) {
                         lines.line(json(link));
@@ -158,32 +163,43 @@ public final class Backup {
      */
     private static ObjectNode configuration(ResultSet row) throws SQLException {
         boolean intact = RowChecksum.matches(row.getString(6), row.getString(1), row.getString(5));
-        ObjectNode node = node(intact ? "configuration" : "damaged-configuration")
-                .put("revision", row.getLong(1))
-                .put("at", row.getLong(2))
-                .put("actor", row.getString(3))
-                .put("reason", row.getString(4))
-                .put("text", row.getString(5));
+        Configurations.Revision revision = new Configurations.Revision(
+                row.getLong(1),
+                Instant.ofEpochMilli(row.getLong(2)),
+                row.getString(3),
+                row.getString(4),
+                row.getString(5));
+        ObjectNode node =
+                node(intact ? "configuration" : "damaged-configuration").setAll(JSON.write(revision));
         return intact ? node : node.put("seal", row.getString(6));
+    }
+
+    private static ObjectNode decision(ResultSet row) throws SQLException {
+        DecisionRow decision = new DecisionRow(
+                row.getString(1),
+                row.getLong(2),
+                row.getLong(3),
+                row.getString(4),
+                row.getString(5),
+                row.getString(6),
+                StateFile.parse(row.getString(7)));
+        return node("decision").setAll(JSON.write(decision));
     }
 
     private static ObjectNode node(String what) {
         return StateFile.json().createObjectNode().put("row", what);
     }
 
+    /** The fields of a link and of its entry stand side by side. */
     private static ObjectNode json(AuditLink link) {
-        AuditEntry entry = link.entry();
-        ObjectNode node = node("audit")
-                .put("controller", link.controller())
-                .put("sequence", link.sequence())
-                .put("previous", link.previous())
-                .put("id", entry.id())
-                .put("at", entry.at().toEpochMilli())
-                .put("actor", entry.actor())
-                .put("action", entry.action())
-                .put("subject", entry.subject())
-                .put("sentence", entry.sentence())
-                .put("hash", link.hash());
-        return node.set("heads", StateFile.json().valueToTree(link.heads()));
+        ObjectNode node = node("audit").setAll(JSON.write(link));
+        node.setAll((ObjectNode) node.remove("entry"));
+        // These two come last.
+        node.set("hash", node.remove("hash"));
+        return node.set("heads", node.remove("heads"));
+    }
+
+    static AuditLink link(JsonNode line) {
+        return JSON.read(line.<ObjectNode>deepCopy().set("entry", line), AuditLink.class);
     }
 }

@@ -6,7 +6,6 @@ import dev.trimtab.core.name.SteeredName;
 import dev.trimtab.core.name.TargetId;
 import dev.trimtab.core.port.PlanStore.Memory;
 import dev.trimtab.core.port.StoreException;
-import dev.trimtab.operations.audit.AuditEntry;
 import dev.trimtab.operations.audit.AuditLink;
 import dev.trimtab.operations.drill.DrillRun;
 import dev.trimtab.result.FailureText;
@@ -160,9 +159,11 @@ public final class Restore {
                     }
                     case "configuration", "damaged-configuration" -> counts[4] += configuration(handle, node) ? 1 : 0;
                     case "decision" -> counts[2] += decision(handle, node);
-                    case "audit" ->
-                        chains.computeIfAbsent(node.path("controller").asText(), id -> new ArrayList<>())
-                                .add(link(node));
+                    case "audit" -> {
+                        AuditLink link = Backup.link(node);
+                        chains.computeIfAbsent(link.controller(), id -> new ArrayList<>())
+                                .add(link);
+                    }
                     default -> unknownRows.merge(node.path("row").asText(), 1L, Long::sum);
                 }
             });
@@ -264,27 +265,23 @@ public final class Restore {
     }
 
     private static boolean configuration(Handle handle, JsonNode node) {
-        Configurations.Revision revision = new Configurations.Revision(
-                node.path("revision").asLong(),
-                Instant.ofEpochMilli(node.path("at").asLong()),
-                node.path("actor").asText(),
-                node.path("reason").asText(),
-                node.path("text").asText());
+        Configurations.Revision revision = Backup.JSON.read(node, Configurations.Revision.class);
         String seal = node.path("seal").asText(RowChecksum.of(Long.toString(revision.number()), revision.text()));
         return Configurations.insert(handle, revision, seal);
     }
 
     private static int decision(Handle handle, JsonNode node) {
+        Backup.DecisionRow row = Backup.JSON.read(node, Backup.DecisionRow.class);
         return handle.execute(
                 "INSERT INTO decision (controller, at_ms, position, name, type, sentence, facts)"
                         + " VALUES (?, ?, ?, ?, ?, ?, ?) ON CONFLICT DO NOTHING",
-                node.path("controller").asText(),
-                node.path("at").asLong(),
-                node.path("position").asLong(),
-                node.path("name").asText(),
-                node.path("type").asText(),
-                node.path("sentence").asText(),
-                node.path("facts").toString());
+                row.controller(),
+                row.at(),
+                row.position(),
+                row.name(),
+                row.type(),
+                row.sentence(),
+                row.facts().toString());
     }
 
     /**
@@ -302,26 +299,6 @@ public final class Restore {
         List<AuditLink> rest = chain.subList(common, chain.size());
         rest.forEach(link -> SqlAudit.insert(handle, link));
         return rest.size();
-    }
-
-    private static AuditLink link(JsonNode node) {
-        TreeMap<String, String> heads = new TreeMap<>();
-        node.path("heads")
-                .properties()
-                .forEach(head -> heads.put(head.getKey(), head.getValue().asText()));
-        return new AuditLink(
-                node.path("controller").asText(),
-                node.path("sequence").asLong(),
-                node.path("previous").asText(),
-                new AuditEntry(
-                        node.path("id").asText(),
-                        Instant.ofEpochMilli(node.path("at").asLong()),
-                        node.path("actor").asText(),
-                        node.path("action").asText(),
-                        node.path("subject").asText(),
-                        node.path("sentence").asText()),
-                heads,
-                node.path("hash").asText());
     }
 
     /**

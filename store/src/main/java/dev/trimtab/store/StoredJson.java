@@ -5,16 +5,21 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.JsonValue;
 import com.fasterxml.jackson.annotation.Nulls;
+import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.databind.BeanDescription;
 import com.fasterxml.jackson.databind.DeserializationContext;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonDeserializer;
 import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.JsonSerializer;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.PropertyName;
+import com.fasterxml.jackson.databind.SerializationConfig;
+import com.fasterxml.jackson.databind.SerializerProvider;
 import com.fasterxml.jackson.databind.exc.InvalidTypeIdException;
 import com.fasterxml.jackson.databind.introspect.Annotated;
 import com.fasterxml.jackson.databind.introspect.AnnotatedParameter;
@@ -22,6 +27,8 @@ import com.fasterxml.jackson.databind.introspect.JacksonAnnotationIntrospector;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.ser.BeanPropertyWriter;
+import com.fasterxml.jackson.databind.ser.BeanSerializerModifier;
 import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
 import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
 import dev.trimtab.core.name.CdnId;
@@ -43,7 +50,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Maps records to stored JSON and back. Names and times are texts. An empty {@code Optional} and {@code false} are left out.
- * Unknown fields are ignored, and missing lists and texts are empty.
+ * Unknown fields are ignored, and missing lists and texts are empty. A record is written only after its components were
+ * named: {@code core} and {@code operations} have no library, so their records cannot have annotations.
  */
 final class StoredJson {
     private final Map<Class<?>, List<String>> names = new HashMap<>();
@@ -66,6 +74,7 @@ final class StoredJson {
         for (Class<?> type : List.of(String.class, List.class, SortedSet.class, SortedMap.class)) {
             json.configOverride(type).setSetterInfo(JsonSetter.Value.forValueNulls(Nulls.AS_EMPTY));
         }
+        json.registerModule(new SimpleModule().setSerializerModifier(new OnlyNamed()));
         annotate(Shares.class, SharesByCdn.class);
         text(SteeredName.class, SteeredName::of);
         text(CdnId.class, CdnId::new);
@@ -129,6 +138,25 @@ final class StoredJson {
         return this;
     }
 
+    /** Stores times as milliseconds since 1970. */
+    StoredJson timesAsMillis() {
+        json.registerModule(new SimpleModule()
+                .addSerializer(Instant.class, new JsonSerializer<>() {
+                    @Override
+                    public void serialize(Instant time, JsonGenerator out, SerializerProvider others)
+                            throws IOException {
+                        out.writeNumber(time.toEpochMilli());
+                    }
+                })
+                .addDeserializer(Instant.class, new JsonDeserializer<>() {
+                    @Override
+                    public Instant deserialize(JsonParser parser, DeserializationContext context) throws IOException {
+                        return Instant.ofEpochMilli(parser.getLongValue());
+                    }
+                }));
+        return this;
+    }
+
     ObjectNode write(Object record) {
         return json.valueToTree(record);
     }
@@ -175,6 +203,18 @@ final class StoredJson {
                 }
             }
             return super.findNameForDeserialization(annotated);
+        }
+    }
+
+    /** Jackson would take the names in the code, and renaming one would change what is stored. */
+    private final class OnlyNamed extends BeanSerializerModifier {
+        @Override
+        public List<BeanPropertyWriter> changeProperties(
+                SerializationConfig config, BeanDescription type, List<BeanPropertyWriter> fields) {
+            if (!names.containsKey(type.getBeanClass())) {
+                throw new IllegalStateException(type.getBeanClass() + " needs its stored names: StoredJson.names");
+            }
+            return fields;
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.trimtab.cli.assess;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonValue;
 import dev.trimtab.cli.assess.Site.Page;
 import dev.trimtab.cli.assess.Site.Place;
@@ -41,15 +42,15 @@ import java.util.stream.Stream;
  * @param waysOut the cheapest first
  */
 public record Assessment(
-        String host,
-        String redirect,
-        List<String> now,
-        List<Dependency> dependencies,
-        List<Outage> outages,
-        List<Need> missing,
-        List<Need> checklist,
-        List<Other> others,
-        List<WayOut> waysOut) {
+        @JsonProperty("host") String host,
+        @JsonProperty("redirect") String redirect,
+        @JsonProperty("now") List<String> now,
+        @JsonProperty("dependencies") List<Dependency> dependencies,
+        @JsonProperty("outages") List<Outage> outages,
+        @JsonProperty("missing") List<Need> missing,
+        @JsonProperty("checklist") List<Need> checklist,
+        @JsonProperty("others") List<Other> others,
+        @JsonProperty("waysOut") List<WayOut> waysOut) {
     /** Longer TTLs keep many users on a failed CDN. */
     private static final Duration TTL_MAX = Duration.ofMinutes(1);
 
@@ -58,10 +59,15 @@ public record Assessment(
     private static final String SERVERS = "servers";
 
     /** @param seen how that shows */
-    public record Dependency(String what, String who, String seen) {}
+    public record Dependency(
+            @JsonProperty("what") String what,
+            @JsonProperty("who") String who,
+            @JsonProperty("seen") String seen) {}
 
     /** @param then what an outage of this company does to the site */
-    public record Outage(String vendor, String then) {}
+    public record Outage(
+            @JsonProperty("vendor") String vendor,
+            @JsonProperty("then") String then) {}
 
     /** Whether something is there, the most urgent first. */
     public enum State {
@@ -83,13 +89,19 @@ public record Assessment(
     }
 
     /** @param next the next step; what is there already if nothing is missing */
-    public record Need(String what, State state, String next) {}
+    public record Need(
+            @JsonProperty("what") String what,
+            @JsonProperty("state") State state,
+            @JsonProperty("next") String next) {}
 
     /**
      * @param vendor empty when it is unknown
      * @param missing what differs from the first way to the page
      */
-    public record Other(String host, String vendor, List<Need> missing) {
+    public record Other(
+            @JsonProperty("host") String host,
+            @JsonProperty("vendor") String vendor,
+            @JsonProperty("missing") List<Need> missing) {
         State state() {
             return missing.stream()
                     .map(Need::state)
@@ -110,7 +122,11 @@ public record Assessment(
      * @param work an estimate
      * @param loses what users or the site go without
      */
-    public record WayOut(String way, String work, String pays, String loses) {}
+    public record WayOut(
+            @JsonProperty("way") String way,
+            @JsonProperty("work") String work,
+            @JsonProperty("pays") String pays,
+            @JsonProperty("loses") String loses) {}
 
     public static Assessment of(Site site) {
         return new Facts(site).assessment();

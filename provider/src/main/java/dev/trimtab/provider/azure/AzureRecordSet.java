@@ -1,5 +1,6 @@
 package dev.trimtab.provider.azure;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -18,7 +19,13 @@ import java.util.stream.Stream;
  * @param values host names and addresses in the service's form, sorted; for TXT the complete texts
  * @param source ID of the Azure resource whose addresses an alias answers; empty for other record sets
  */
-record AzureRecordSet(String type, String etag, long ttl, List<String> values, ObjectNode metadata, String source) {
+record AzureRecordSet(
+        @JsonProperty("type") String type,
+        @JsonProperty("etag") String etag,
+        @JsonProperty("ttl") long ttl,
+        @JsonProperty("values") List<String> values,
+        @JsonProperty("metadata") ObjectNode metadata,
+        @JsonProperty("source") String source) {
     /** The metadata key of the mark. */
     static final String KEY = "trimtab";
 
