@@ -127,6 +127,10 @@ public final class ApiServer implements AutoCloseable {
         router.route("/v1/*").handler(ApiServer::limitTime);
         leader.serve(router, contract(operation -> operation.reads() && !operation.streams()));
         operations.serve(router, contract(operation -> operation.reads() && !operation.streams()));
+        // A configuration that is too large gets 413 whatever its type, as clients know it. No body is read twice.
+        contract(operation -> operation.bodyBytesMax() > BODY_BYTES_MAX)
+                .forEach(operation ->
+                        router.route(operation.method(), operation.route()).handler(ApiServer::readBody));
         // Registered for all methods: otherwise Vert.x would answer unknown paths with 405 instead of 404.
         router.route("/v1/*").handler(ApiExchange::requireJson);
         router.route("/v1/*").handler(ApiServer::readBody);

@@ -215,6 +215,28 @@ class ApiServerIT extends AgainstRunningApi {
         assertThat(refused.body()).contains("at most " + limit + " bytes");
     }
 
+    @ParameterizedTest
+    @CsvSource(textBlock = """
+            /v1/config/revisions, CONFIG_ADMIN, 16777217, 413
+            /v1/config/revisions, CONFIG_ADMIN, 1,        415
+            /v1/drains,           OPERATOR,     65537,    415
+            """)
+    void only_a_configuration_is_refused_for_its_size_before_its_type(
+            String path, Caller.Role role, int bytes, int status) throws Exception {
+        // The answer comes before a large body is sent.
+        try (Socket raw = new Socket("127.0.0.1", URI.create(api.url).getPort())) {
+            raw.setSoTimeout(20_000);
+            raw.getOutputStream()
+                    .write(("POST " + path + " HTTP/1.0\r\nAuthorization: Bearer "
+                                    + RunningApi.tokenOf(role)
+                                    + "\r\nContent-Type: text/plain\r\nContent-Length: " + bytes + "\r\n\r\nx")
+                            .getBytes(StandardCharsets.US_ASCII));
+            assertThat(new BufferedReader(new InputStreamReader(raw.getInputStream(), StandardCharsets.US_ASCII))
+                            .readLine())
+                    .startsWith("HTTP/1.0 " + status + " ");
+        }
+    }
+
     @Test
     void malformed_requests_are_refused() throws Exception {
         for (String body : List.of("", "{", "[]", "null", "17", "\"x\"", "{\"cdn\":{}}", "[".repeat(5_000))) {
