@@ -1,12 +1,10 @@
 package dev.trimtab.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.config.ProblemText;
 import dev.trimtab.core.port.StoreException;
 import dev.trimtab.operations.audit.AuditLink;
+import dev.trimtab.sim.render.ResultJson;
 import dev.trimtab.store.StoredAudit;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -41,7 +39,7 @@ final class AuditCommand extends OfflineCommand {
                 .toList();
         List<String> flaws = AuditLink.flaws(chains);
         Output output = Output.of(format, command);
-        JsonNode json = json(links, flaws);
+        JsonNode json = ResultJson.audit(links, flaws);
         if (!output.printed(json)) {
             output.table(rows(json));
         }
@@ -61,7 +59,7 @@ final class AuditCommand extends OfflineCommand {
         }
     }
 
-    /** @param audit in the form of {@link #json} */
+    /** @param audit in the form of {@link ResultJson#audit} */
     static List<List<String>> rows(JsonNode audit) {
         List<List<String>> rows = new ArrayList<>();
         rows.add(List.of("AT", "CONTROLLER", "ACTOR", "ACTION", "SUBJECT", "WHAT"));
@@ -70,16 +68,5 @@ final class AuditCommand extends OfflineCommand {
                         .map(field -> Output.text(entry.path(field)))
                         .toList()));
         return rows;
-    }
-
-    static ObjectNode json(List<AuditLink> links, List<String> flaws) {
-        ObjectMapper mapper = new ObjectMapper();
-        ObjectNode json = mapper.createObjectNode();
-        json.set(
-                "entries",
-                mapper.valueToTree(links.stream().map(AuditLink::fields).toList()));
-        ArrayNode found = json.putArray("flaws");
-        flaws.forEach(found::add);
-        return json;
     }
 }

@@ -7,6 +7,7 @@ import dev.trimtab.operations.audit.AuditSelection;
 import dev.trimtab.operations.drill.DrillAudit;
 import dev.trimtab.result.FailureText;
 import dev.trimtab.sim.render.DrillPage;
+import dev.trimtab.sim.render.ResultJson;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -55,7 +56,7 @@ final class DrillReportCommand extends ApiCommand {
     ExitCode run(Client client, Output output) {
         JsonNode run = report(client);
         Optional<DrillAudit> checked = audit ? Optional.of(fromStore(run)) : Optional.empty();
-        checked.ifPresent(own -> ((ObjectNode) run).set("audit", AuditCommand.json(own.links(), own.flaws())));
+        checked.ifPresent(own -> ((ObjectNode) run).set("audit", ResultJson.audit(own.links(), own.flaws())));
         if (html != null) {
             String page = client.text(Operation.DRILL_REPORT.request(id));
             write(html, checked.map(own -> DrillPage.withAudit(page, own)).orElse(page));

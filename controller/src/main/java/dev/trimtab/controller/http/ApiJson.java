@@ -2,7 +2,10 @@ package dev.trimtab.controller.http;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
+import dev.trimtab.controller.journal.EventJournal;
 import dev.trimtab.controller.notify.NotificationTest;
+import dev.trimtab.controller.signin.SignInLinks;
+import dev.trimtab.controller.signin.SingleSignOn;
 import dev.trimtab.core.health.HealthState;
 import dev.trimtab.core.health.VantageEjection;
 import dev.trimtab.core.health.Verdict;
@@ -30,6 +33,7 @@ import dev.trimtab.operations.port.ReplacedRecords;
 import dev.trimtab.operations.schedule.DrillCoverage;
 import dev.trimtab.operations.status.PublicStatus;
 import dev.trimtab.sim.render.JsonOutput;
+import dev.trimtab.store.Configurations;
 import dev.trimtab.store.StoreState;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -58,6 +62,8 @@ final class ApiJson {
             .as(JsonArray.class, JsonArray::getList)
             .fields(ApiProblem.Fault.class, "pointer detail")
             .fields(ConfigEdits.Waiting.class, "digest since removes=losses")
+            .fields(Configurations.Revision.class, "id=number.toString at actor reason")
+            .fields(Convergence.class, "generation since sentence points")
             .fields(Convergence.Point.class, "afterMs=after following asked")
             .fields(DrillApproval.Given.class, "actor at")
             .fields(
@@ -71,6 +77,10 @@ final class ApiJson {
             .fields(DrillOutcome.class, "by because")
             .fields(DrillResults.Figure.class, "what value")
             .fields(DrillRun.Entry.class, "at sentence")
+            .fields(
+                    EventJournal.Entry.class,
+                    "id=id.toString type=event.type.word severity=event.type.severity at=event.at name=event.name"
+                            + " sentence=event.sentence facts=event.facts")
             .fields(Exposure.class, "cdn gaps beforeBp peakBp from until?")
             .fields(Intervention.Drain.class, "id kind:drain cdn names* regions* lastResort" + CLAIM)
             .fields(Intervention.Freeze.class, "id kind:freeze name* scope" + CLAIM)
@@ -88,6 +98,9 @@ final class ApiJson {
             .fields(RecordEdits.Edit.class, "name provider records then")
             .fields(ReplacedRecords.class, "provider at actor records=raw")
             .fields(RuleResult.class, "rule outcome numbers=reason lifts")
+            .fields(SignInLinks.Link.class, "link=secret until")
+            .fields(SingleSignOn.Provider.class, "provider=host reachable sentence")
+            .fields(SingleSignOn.Redirect.class, "url pending")
             .fields(StoreState.class, "kind reachable=up since sentence")
             .fields(TargetState.Drained.class, "state:drained intervention=interventionId")
             .fields(TargetState.Eased.class, "state:eased capBp steppedAt cleanSince")
@@ -95,6 +108,7 @@ final class ApiJson {
             .fields(TargetState.Out.class, "state:out since holdDownMs=holdDown cleanSince returnsAt")
             .fields(TargetState.Returning.class, "state:returning capBp steppedAt")
             .fields(TestWriteHistory.Trial.class, "at accepted answer")
+            .fields(TimelineItem.class, "id=position.toString at=position.at kind type severity name? actor? sentence")
             .fields(VantageEjection.class, "why since reason")
             .fields(Verdict.class, "cdn=target.cdn state since cause reporting agreeing reason attribution votes")
             .fields(Verification.Converged.class, "state:converged detail=sentence")

@@ -69,10 +69,10 @@ final class ConfigRoutes {
                 .ifPresent(kept -> kept.damaged()
                         .ifPresentOrElse(
                                 damaged -> json.put(
-                                        "newest", json(damaged.revision()).put("trouble", damaged.sentence())),
+                                        "newest", ApiJson.of(damaged.revision()).put("trouble", damaged.sentence())),
                                 () -> kept.newest()
-                                        .ifPresent(newest ->
-                                                json.put("newest", json(newest).put("text", newest.text())))));
+                                        .ifPresent(newest -> json.put(
+                                                "newest", ApiJson.of(newest).put("text", newest.text())))));
         return json;
     }
 
@@ -91,7 +91,7 @@ final class ConfigRoutes {
         boolean more = page.limit().isPresent() && found.size() == most;
         List<Revision> shown = more ? found.subList(0, most - 1) : found;
         JsonArray items = new JsonArray();
-        shown.forEach(one -> items.add(json(one)));
+        shown.forEach(one -> items.add(ApiJson.of(one)));
         JsonObject json = new JsonObject().put("items", items);
         return more ? json.put("next", Long.toString(shown.getLast().number())) : json;
     }
@@ -101,17 +101,9 @@ final class ConfigRoutes {
         Optional<Revision> found = id.matches("\\d{1,18}")
                 ? StoreResponses.read(() -> kept().revision(Long.parseLong(id)))
                 : Optional.empty();
-        return found.map(one -> json(one).put("text", one.text()))
+        return found.map(one -> ApiJson.of(one).put("text", one.text()))
                 .orElseThrow(() -> new ApiProblem(
                         ApiProblem.Code.NOT_FOUND, "this revision does not exist; the newest is " + kept().last()));
-    }
-
-    private static JsonObject json(Revision revision) {
-        return new JsonObject()
-                .put("id", Long.toString(revision.number()))
-                .put("at", revision.at().toString())
-                .put("actor", revision.actor())
-                .put("reason", revision.reason());
     }
 
     private record ParsedRequest(Revision revision, List<Problem> warnings) {}
@@ -247,6 +239,6 @@ final class ConfigRoutes {
     private static JsonObject result(ParsedRequest parsed) {
         JsonArray warnings = new JsonArray();
         parsed.warnings.forEach(warning -> warnings.add(warning.toString()));
-        return json(parsed.revision).put("warnings", warnings);
+        return ApiJson.of(parsed.revision).put("warnings", warnings);
     }
 }

@@ -2,13 +2,13 @@ package dev.trimtab.controller.http;
 
 import dev.trimtab.core.event.PrintableText;
 import dev.trimtab.core.intervention.Intervention;
-import dev.trimtab.operations.audit.AuditLink;
 import dev.trimtab.operations.drill.Drill;
 import dev.trimtab.operations.drill.DrillAudit;
 import dev.trimtab.operations.drill.DrillFinding;
 import dev.trimtab.operations.drill.DrillFindings;
 import dev.trimtab.operations.drill.DrillRun;
 import dev.trimtab.sim.render.DrillPage;
+import dev.trimtab.sim.render.ResultJson;
 import io.vertx.core.json.JsonObject;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -44,14 +44,9 @@ final class DrillReports {
     /** With the audit entries of the run. Blocks. */
     static JsonObject withAudit(DrillRun run, ApiPorts ports) {
         DrillAudit audit = DrillAudit.read(run, ports.audit()::select);
-        return json(run, ports)
-                .put(
-                        "audit",
-                        new ApiJson()
-                                .put("entries", audit.links().stream().map(AuditLink::fields))
-                                .put("flaws", audit.flaws())
-                                .putIfPresent("incomplete", audit.incomplete())
-                                .json());
+        JsonObject shown = ApiJson.of(ResultJson.audit(audit.links(), audit.flaws()));
+        audit.incomplete().ifPresent(why -> shown.put("incomplete", why));
+        return json(run, ports).put("audit", shown);
     }
 
     /** Blocks. */

@@ -86,7 +86,7 @@ final class EventRoutes {
         return switch (page) {
             case EventJournal.Page.Entries entries -> {
                 JsonArray items = new JsonArray();
-                entries.entries().forEach(entry -> items.add(json(entry)));
+                entries.entries().forEach(entry -> items.add(ApiJson.of(entry)));
                 yield new JsonObject()
                         .put("items", items)
                         .put("next", entries.next().toString());
@@ -126,19 +126,6 @@ final class EventRoutes {
                                 + " continue after newestId")
                 .put("oldestId", gone.oldest().toString())
                 .put("newestId", gone.newest().toString());
-    }
-
-    static JsonObject json(EventJournal.Entry entry) {
-        Event event = entry.event();
-        return new ApiJson()
-                .put("id", entry.id().toString())
-                .put("type", event.type().word())
-                .put("severity", event.type().severity())
-                .put("at", event.at())
-                .put("name", event.name())
-                .put("sentence", event.sentence())
-                .put("facts", event.facts())
-                .json();
     }
 
     private static Optional<EventJournal.Cursor> cursor(@Nullable String text) {

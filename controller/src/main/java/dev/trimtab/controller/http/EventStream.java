@@ -94,7 +94,7 @@ final class EventStream {
                             .forEach(entry -> write(
                                     entry.event().type().word(),
                                     entry.id(),
-                                    EventRoutes.json(entry).encode()));
+                                    ApiJson.of(entry).encode()));
                     if (entries.next().equals(cursor)) {
                         return;
                     }

@@ -61,7 +61,7 @@ final class NameExplanation {
                 .put("decision", NameJson.decision(view.decision()))
                 .put("lastMove", view.lastMove().map(NameJson::decision))
                 .put("deliveries", NameJson.syncStatuses(view))
-                .put("convergence", convergence(round, view).map(NameExplanation::json))
+                .put("convergence", convergence(round, view))
                 .put(
                         "evidence",
                         EvidenceJson.of(evidence.stream()
@@ -116,14 +116,6 @@ final class NameExplanation {
     private static Optional<Convergence> convergence(RoundView round, NameView view) {
         return Optional.ofNullable(round.convergences().get(view.spec().name()))
                 .filter(curve -> curve.points().stream().anyMatch(point -> point.asked() > 0));
-    }
-
-    private static ApiJson json(Convergence curve) {
-        return new ApiJson()
-                .put("generation", curve.generation())
-                .put("since", curve.since())
-                .put("sentence", curve.sentence())
-                .put("points", curve.points());
     }
 
     /** @param handedBack whether the name is released and has no records of ours; its release then says what to do */

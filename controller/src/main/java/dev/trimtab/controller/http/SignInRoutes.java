@@ -28,14 +28,7 @@ final class SignInRoutes {
                 request,
                 200,
                 new ApiJson()
-                        .putIfPresent(
-                                "singleSignOn",
-                                signIn.singleSignOn()
-                                        .provider()
-                                        .map(provider -> new JsonObject()
-                                                .put("provider", provider.host())
-                                                .put("reachable", provider.reachable())
-                                                .put("sentence", provider.sentence())))
+                        .putIfPresent("singleSignOn", signIn.singleSignOn().provider())
                         .put("emergency", signIn.emergency().available())
                         .json());
     }
@@ -43,8 +36,7 @@ final class SignInRoutes {
     void redirect(RoutingContext request) {
         SingleSignOn.Redirect redirect =
                 granted(signIn.singleSignOn().redirect(ApiExchange.body(request).getString("redirectUri")));
-        ApiExchange.json(
-                request, 200, new JsonObject().put("url", redirect.url()).put("pending", redirect.pending()));
+        ApiExchange.json(request, 200, ApiJson.of(redirect));
     }
 
     void create(RoutingContext request) {
@@ -146,12 +138,6 @@ final class SignInRoutes {
                     "only an API token can create a link: a session must not prolong itself");
         }
         SignInLinks.Link link = signIn.links().create(identity.caller().name(), identity.fingerprint());
-        ApiExchange.json(
-                request,
-                201,
-                new ApiJson()
-                        .put("link", link.secret())
-                        .put("until", link.until())
-                        .json());
+        ApiExchange.json(request, 201, ApiJson.of(link));
     }
 }

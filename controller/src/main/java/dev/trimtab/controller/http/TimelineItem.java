@@ -93,7 +93,7 @@ record TimelineItem(
             }
         }
 
-        Instant at() {
+        public Instant at() {
             return Instant.ofEpochMilli(millis);
         }
 
@@ -147,17 +147,5 @@ record TimelineItem(
                     : "";
         }
         return entry.actor() + " " + words[1] + "ed a " + words[0] + ": ";
-    }
-
-    ApiJson json() {
-        return new ApiJson()
-                .put("id", position.toString())
-                .put("at", position.at())
-                .put("kind", kind)
-                .put("type", type)
-                .put("severity", severity)
-                .putIfPresent("name", name)
-                .putIfPresent("actor", actor)
-                .put("sentence", sentence);
     }
 }

@@ -200,7 +200,7 @@ final class TimelineRoutes {
                         .map(at -> "The search stopped at " + Times.of(at, now) + "; the next page goes on from there.")
                         .orElse("");
         return new ApiJson()
-                .put("items", items.stream().limit(query.limit).map(TimelineItem::json))
+                .put("items", items.stream().limit(query.limit))
                 .putIfPresent(
                         "next",
                         (more

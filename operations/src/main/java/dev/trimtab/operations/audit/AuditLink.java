@@ -5,9 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.Collections;
 import java.util.HexFormat;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -118,19 +116,5 @@ public record AuditLink(
             digest.update(bytes);
         }
         return HexFormat.of().formatHex(digest.digest());
-    }
-
-    /** As reports and {@code trimtab audit} write it in JSON. */
-    public Map<String, Object> fields() {
-        Map<String, Object> fields = new LinkedHashMap<>();
-        fields.put("at", entry.at().toString());
-        fields.put("controller", controller);
-        fields.put("sequence", sequence);
-        fields.put("actor", entry.actor());
-        fields.put("action", entry.action());
-        fields.put("subject", entry.subject());
-        fields.put("sentence", entry.sentence());
-        fields.put("hash", hash);
-        return fields;
     }
 }

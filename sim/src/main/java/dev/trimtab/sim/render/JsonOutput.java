@@ -17,6 +17,7 @@ import dev.trimtab.core.name.SteeredName;
 import dev.trimtab.core.name.VantageId;
 import dev.trimtab.core.records.Generation;
 import java.io.IOException;
+import java.lang.invoke.MethodType;
 import java.lang.reflect.Method;
 import java.lang.reflect.ParameterizedType;
 import java.time.Instant;
@@ -141,7 +142,7 @@ public final class JsonOutput {
                                 && generic.getRawType() == Optional.class
                                 && generic.getActualTypeArguments()[0] instanceof Class<?> content
                         ? content
-                        : method.getReturnType();
+                        : MethodType.methodType(method.getReturnType()).wrap().returnType();
             }
             if (field.contains("*")) {
                 return new Field(name, false, record -> orAll(follow(path, record)));

@@ -27,6 +27,7 @@ class JsonOutputTest {
             from?=first.at           | {"from":"1970-01-01T00:00:00Z"}
             until=last.at last       | {"until":null,"last":null}
             until?=last.at last? cdn | {"cdn":"edge-a"}
+            id=names.size.toString   | {"id":"0"}
             cdn* last* names*        | {"cdn":"edge-a","last":"*","names":["*"]}
             """)
     void only_the_named_fields_are_written(String fields, String json) {

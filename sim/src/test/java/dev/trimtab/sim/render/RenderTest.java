@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.trimtab.operations.audit.AuditEntry;
+import dev.trimtab.operations.audit.AuditLink;
 import dev.trimtab.sim.replay.References;
 import dev.trimtab.sim.replay.Replays;
 import dev.trimtab.sim.replay.Script;
@@ -11,8 +13,10 @@ import dev.trimtab.sim.replay.ScriptReader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 class RenderTest {
@@ -38,6 +42,16 @@ class RenderTest {
                 .toIterable()
                 .containsExactly("line", "rule", "result", "detail");
         assertThat(json.get("expect").findValuesAsText("result")).contains("pass", "fail");
+    }
+
+    @Test
+    void an_audit_shows_each_entry_with_its_place_in_the_chain() {
+        AuditEntry entry = new AuditEntry("e-1", Instant.EPOCH, "anna", "drain.start", "drain-1", "drains");
+        AuditLink link = new AuditLink("a", 7, "00", entry, new TreeMap<>(), "11");
+
+        assertThat(ResultJson.audit(List.of(link), List.of("a flaw"))).hasToString("""
+                {"entries":[{"at":"1970-01-01T00:00:00Z","controller":"a","sequence":7,"actor":"anna",\
+                "action":"drain.start","subject":"drain-1","sentence":"drains","hash":"11"}],"flaws":["a flaw"]}""");
     }
 
     @Test
