@@ -47,7 +47,6 @@ final class EvidenceGate {
     private final Set<CheckId> requested = new TreeSet<>();
     private double left = BURST;
     private Instant filledAt;
-    private long dropped;
 
     EvidenceGate(Instant now) {
         this.filledAt = now;
@@ -92,18 +91,12 @@ final class EvidenceGate {
             return Optional.empty();
         }
         if (left < 1) {
-            dropped++;
             return Optional.empty();
         }
         left--;
         sentIn.replace(result.check(), turn(result.check(), now));
         ProbeEvidence evidence = probed.evidence().get();
         return Optional.of(before.map(evidence::after).orElse(evidence));
-    }
-
-    /** Number of pieces of evidence dropped so far. */
-    long dropped() {
-        return dropped;
     }
 
     private boolean routine(CheckId check, Instant now) {

@@ -91,7 +91,6 @@ class EvidenceGateTest {
                     : 0;
         }
         assertThat(shown).isEqualTo(EvidenceGate.BURST);
-        assertThat(gate.dropped()).isEqualTo(1000 - EvidenceGate.BURST);
         for (int i = 0; i < 1000; i++) {
             shown += gate.evidenceToSend(failed(ProbeResult.Turn.INTERVAL, "status 500"), true, T0.plusSeconds(2))
                             .isPresent()

@@ -69,13 +69,9 @@ public final class HttpProber implements Prober {
     private final SecretFiles secretFiles = new SecretFiles(Ticker.systemTicker());
     private final AssertionJudge judge = new AssertionJudge();
     private final StricterRules stricter = new StricterRules();
-    private final EventLoopGroup loops =
-            new MultiThreadIoEventLoopGroup(LOOPS, new DefaultThreadFactory("probe", true), NioIoHandler.newFactory());
-    private final List<EventLoopMonitor> monitors = IntStream.range(0, LOOPS)
-            .mapToObj(i -> new EventLoopMonitor(loops.next()))
-            .toList();
-    private final Map<EventLoopMonitor, KeptConnections> kept = monitors.stream()
-            .collect(Collectors.toUnmodifiableMap(monitor -> monitor, monitor -> new KeptConnections()));
+    private final EventLoopGroup loops;
+    private final List<EventLoopMonitor> monitors;
+    private final Map<EventLoopMonitor, KeptConnections> kept;
     private final AddressLookup lookups;
     private final ExecutorService evaluators = Executors.newFixedThreadPool(
             LOOPS, Thread.ofPlatform().daemon().name("evaluate-", 0).factory());
@@ -83,11 +79,25 @@ public final class HttpProber implements Prober {
             new BodyMemoryLimit(Runtime.getRuntime().maxMemory() / 8);
     private final AtomicInteger sessionPort = new AtomicInteger();
 
-    /** @param clock determines how many days a certificate has left */
-    HttpProber(AllowedRanges allowed, InstantSource clock, AddressLookup lookups) {
+    /**
+     * @param clock determines how many days a certificate has left
+     * @param loops from {@link #newLoops}; the prober closes them
+     */
+    HttpProber(AllowedRanges allowed, InstantSource clock, AddressLookup lookups, EventLoopGroup loops) {
         this.allowed = allowed;
         this.clock = clock;
         this.lookups = lookups;
+        this.loops = loops;
+        this.monitors = IntStream.range(0, LOOPS)
+                .mapToObj(i -> new EventLoopMonitor(loops.next()))
+                .toList();
+        this.kept = monitors.stream()
+                .collect(Collectors.toUnmodifiableMap(monitor -> monitor, monitor -> new KeptConnections()));
+    }
+
+    static EventLoopGroup newLoops() {
+        return new MultiThreadIoEventLoopGroup(
+                LOOPS, new DefaultThreadFactory("probe", true), NioIoHandler.newFactory());
     }
 
     /** Name of the TLS engine, for the log line at start. */
@@ -103,11 +113,6 @@ public final class HttpProber implements Prober {
             case Trust.Unreadable unreadable ->
                 throw new IllegalStateException("cannot read the platform's CAs: " + unreadable.why());
         }
-    }
-
-    /** For tests that keep a loop busy. */
-    List<EventLoop> eventLoops() {
-        return monitors.stream().map(EventLoopMonitor::loop).toList();
     }
 
     @Override

@@ -14,8 +14,11 @@ public final class VantageProber implements Prober {
 
     public VantageProber(AllowedRanges allowed, InstantSource clock) {
         this.dns = new DnsProber(allowed, clock);
-        this.http =
-                new HttpProber(allowed, clock, new AddressLookup(MachineResolvers.CURRENT, dns, Ticker.systemTicker()));
+        this.http = new HttpProber(
+                allowed,
+                clock,
+                new AddressLookup(MachineResolvers.CURRENT, dns, Ticker.systemTicker()),
+                HttpProber.newLoops());
     }
 
     /** Name of the TLS engine, for the log line at start. */

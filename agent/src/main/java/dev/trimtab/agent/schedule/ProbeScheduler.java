@@ -392,10 +392,6 @@ public final class ProbeScheduler {
                 : Optional.of(late.first().at());
     }
 
-    public int running() {
-        return slots.taken();
-    }
-
     private void enqueue(Entry entry, Instant at) {
         if (entry.queued != null) {
             queue(entry.check.id()).remove(entry.queued);

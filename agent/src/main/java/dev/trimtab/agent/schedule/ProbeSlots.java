@@ -35,10 +35,6 @@ final class ProbeSlots {
                 .sum();
     }
 
-    int taken() {
-        return all;
-    }
-
     /** Whether another probe of this CDN may start. */
     boolean free(CdnId cdn) {
         return all < max && (of(cdn) < perCdn || shared < max - perCdn * cdns);

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 import com.github.benmanes.caffeine.cache.Ticker;
 import dev.trimtab.dns.MachineResolvers;
 import java.time.Duration;
+import io.netty.channel.EventLoopGroup;
 import java.time.InstantSource;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -14,10 +15,15 @@ public final class HttpProbers {
     private HttpProbers() {}
 
     public static HttpProber of(AllowedRanges allowed, InstantSource clock) {
+        return on(HttpProber.newLoops(), allowed, clock);
+    }
+
+    static HttpProber on(EventLoopGroup loops, AllowedRanges allowed, InstantSource clock) {
         return new HttpProber(
                 allowed,
                 clock,
-                new AddressLookup(MachineResolvers.CURRENT, new DnsProber(allowed, clock), Ticker.systemTicker()));
+                new AddressLookup(MachineResolvers.CURRENT, new DnsProber(allowed, clock), Ticker.systemTicker()),
+                loops);
     }
 
     /**

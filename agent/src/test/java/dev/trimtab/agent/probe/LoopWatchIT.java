@@ -10,7 +10,7 @@ import dev.trimtab.core.spec.Assertion.Severity;
 import dev.trimtab.core.spec.FailureClass;
 import dev.trimtab.core.spec.RequestSpec;
 import dev.trimtab.link.message.Check;
-import io.netty.channel.EventLoop;
+import io.netty.channel.EventLoopGroup;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServerOptions;
 import java.net.ServerSocket;
@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
@@ -25,13 +26,15 @@ import org.junit.jupiter.api.Test;
 class LoopWatchIT {
     private static final Duration BUSY = Duration.ofMillis(700);
 
+    private final EventLoopGroup loops = HttpProber.newLoops();
+
     @Test
     void a_busy_event_loop_does_not_make_targets_slow() throws Exception {
         Vertx vertx = Vertx.vertx();
         try (HttpProber prober = prober()) {
             int port = Edges.serve(vertx, new HttpServerOptions(), request -> {
                 // While the response is on its way, every loop is busy with another task.
-                prober.eventLoops().forEach(LoopWatchIT::occupy);
+                loops.forEach(LoopWatchIT::occupy);
                 request.response().end("page");
             });
             Assertion quick = new Assertion.Timing(
@@ -52,7 +55,7 @@ class LoopWatchIT {
         Vertx vertx = Vertx.vertx();
         try (HttpProber prober = prober()) {
             int port = Edges.serve(vertx, new HttpServerOptions(), request -> {
-                prober.eventLoops().forEach(LoopWatchIT::occupy);
+                loops.forEach(LoopWatchIT::occupy);
                 request.response().end("page");
             });
             ProbeResult result = probe(prober, port, Duration.ofMillis(400));
@@ -69,7 +72,7 @@ class LoopWatchIT {
             Check check = Checks.check(
                     RequestSpec.Scheme.HTTP, silent.getLocalPort(), Checks.HOST, "", Duration.ofMillis(400));
             CompletableFuture<ProbeResultWithEvidence> probing = prober.probe(check, ProbeResult.Turn.INTERVAL);
-            prober.eventLoops().forEach(LoopWatchIT::occupy);
+            loops.forEach(LoopWatchIT::occupy);
             ProbeResult result = probing.get(60, TimeUnit.SECONDS).result();
             assertThat(result.outcome()).as(result.detail()).isEqualTo(new Outcome.Blind());
             assertThat(result.detail()).contains("our own event loop was", "ms behind");
@@ -90,12 +93,12 @@ class LoopWatchIT {
         assertThat(watch.enter(2)).isTrue();
     }
 
-    private static HttpProber prober() {
-        return HttpProbers.of(AllowedRanges.of("127.0.0.0/8"), InstantSource.system());
+    private HttpProber prober() {
+        return HttpProbers.on(loops, AllowedRanges.of("127.0.0.0/8"), InstantSource.system());
     }
 
     /** Blocks a loop for a while. Returns once the loop is blocked. */
-    private static void occupy(EventLoop loop) {
+    private static void occupy(Executor loop) {
         CountDownLatch begun = new CountDownLatch(1);
         loop.execute(() -> {
             begun.countDown();

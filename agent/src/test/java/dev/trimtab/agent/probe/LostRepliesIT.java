@@ -57,7 +57,8 @@ final class LostRepliesIT {
         prober = new HttpProber(
                 LOOPBACK,
                 InstantSource.system(),
-                new AddressLookup(() -> resolvers, dns, () -> System.nanoTime() + passedNanos.get()));
+                new AddressLookup(() -> resolvers, dns, () -> System.nanoTime() + passedNanos.get()),
+                HttpProber.newLoops());
     }
 
     @AfterEach

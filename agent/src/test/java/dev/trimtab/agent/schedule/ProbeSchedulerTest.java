@@ -136,10 +136,7 @@ class ProbeSchedulerTest {
                 .satisfies(order -> assertThat(order.lateInterval()).isFalse());
         Instant late = wide.nextDue().orElseThrow();
         assertThat(Duration.between(begun, late)).isBetween(Duration.ofMillis(54), Duration.ofMillis(62));
-        ProbeScheduler.Order confirmation = wide.due(late).getFirst();
-        assertThat(confirmation.turn()).isEqualTo(Turn.CONFIRMATION);
-        assertThat(confirmation.lateInterval()).isTrue();
-        assertThat(wide.running()).isEqualTo(2);
+        assertThat(wide.due(late)).containsExactly(new ProbeScheduler.Order(CHECK, Turn.CONFIRMATION, true, false));
         assertThat(wide.due(late.plusMillis(900))).isEmpty();
 
         // Both probes time out. They count as two consecutive failures, and no third probe is started.
@@ -151,7 +148,16 @@ class ProbeSchedulerTest {
                         .filter(order -> order.turn() != Turn.INTERVAL)
                         .toList())
                 .isEmpty();
-        assertThat(wide.running()).isLessThanOrEqualTo(1);
+        assertThat(freeSlots(wide, timeout.plusMillis(54))).isBetween(9, 10);
+    }
+
+    @Test
+    void a_late_probe_and_its_confirmation_take_one_slot_each() {
+        ProbeScheduler wide = usual(Duration.ofMillis(4), 10);
+        assertThat(wide.due(wide.nextDue().orElseThrow())).hasSize(1);
+        Instant late = wide.nextDue().orElseThrow();
+        assertThat(wide.due(late)).hasSize(1);
+        assertThat(freeSlots(wide, late)).isEqualTo(8);
     }
 
     @Test
@@ -163,8 +169,8 @@ class ProbeSchedulerTest {
         assertThat(wide.due(late)).hasSize(1);
         wide.finished(probe(Turn.CONFIRMATION, new Outcome.Pass(), took(4)), 0, late.plusMillis(4));
         wide.finished(probe(Turn.INTERVAL, new Outcome.Pass(), took(70)), 0, late.plusMillis(20));
-        assertThat(wide.running()).isZero();
         assertThat(wide.due(late.plusMillis(20))).isEmpty();
+        assertThat(freeSlots(wide, late.plusMillis(20))).isEqualTo(10);
     }
 
     @Test
@@ -183,8 +189,9 @@ class ProbeSchedulerTest {
         ProbeScheduler narrow = usual(Duration.ofMillis(4), 2);
         Instant begun = narrow.nextDue().orElseThrow();
         assertThat(narrow.due(begun)).hasSize(1);
-        assertThat(narrow.due(narrow.nextDue().orElseThrow())).isEmpty();
-        assertThat(narrow.running()).isEqualTo(1);
+        Instant late = narrow.nextDue().orElseThrow();
+        assertThat(narrow.due(late)).isEmpty();
+        assertThat(freeSlots(narrow, late)).isEqualTo(1);
     }
 
     @Test
@@ -215,6 +222,17 @@ class ProbeSchedulerTest {
                     probe(Turn.INTERVAL, new Outcome.Pass(), took(usually.toMillis())), 0, now.plus(usually));
         }
         return scheduler;
+    }
+
+    /** Replaces the assignment by more checks than there are slots, and counts those that start. */
+    private static int freeSlots(ProbeScheduler scheduler, Instant now) {
+        List<Check> many = IntStream.range(0, 20)
+                .mapToObj(number -> Checks.asking(
+                        Checks.request(CHECK).host(number + ".example.test").done(),
+                        of(CHECK.id().target().cdn().value(), number)))
+                .toList();
+        scheduler.assign(new Assignment("many", new VantageId("fra"), 0, 1, many, List.of()), now);
+        return scheduler.due(now.plus(INTERVAL)).size();
     }
 
     private static ProbeResult probe(Turn turn, Outcome outcome, PhaseDurations phases) {
@@ -265,6 +283,7 @@ class ProbeSchedulerTest {
                 .toArray(Check[]::new);
         assign(wide, checks);
         int well = 0;
+        int hanging = 0;
         for (int step = 0; step <= 3_000; step++) {
             Instant now = T0.plusMillis(step);
             for (ProbeScheduler.Order order : wide.due(now)) {
@@ -275,15 +294,15 @@ class ProbeSchedulerTest {
                                     order.check().id(), order.turn(), new Outcome.Pass(), PhaseDurations.NONE, ""),
                             0,
                             now);
+                } else {
+                    hanging++;
                 }
             }
         }
         assertThat(well)
                 .as("probes of the other CDN in three intervals, and three more for each of five new checks")
                 .isBetween(615, 616);
-        assertThat(wide.running())
-                .as("the shared half of the slots and its own")
-                .isEqualTo(30);
+        assertThat(hanging).as("the shared half of the slots and its own").isEqualTo(30);
     }
 
     @Test
