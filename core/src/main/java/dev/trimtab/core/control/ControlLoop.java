@@ -121,11 +121,6 @@ public final class ControlLoop {
         return round;
     }
 
-    /** Processes all names in the next round, each from the beginning. */
-    void processAll() {
-        previous = Optional.empty();
-    }
-
     /** Reads all ports, and the stored state: other controllers than the leader in every round, a new leader once. */
     private RoundInput read(List<Intervention> drills, Instant now) {
         Spec configured = spec;

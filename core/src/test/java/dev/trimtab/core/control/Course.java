@@ -5,6 +5,8 @@ import static dev.trimtab.core.control.World.B;
 import static dev.trimtab.core.control.World.DNS;
 import static dev.trimtab.core.control.World.ORIGIN;
 import static dev.trimtab.core.control.World.OWNER;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import dev.trimtab.contract.BypassGateContract.Manner;
 import dev.trimtab.core.event.Event;
@@ -306,13 +308,14 @@ public final class Course {
         final InMemoryPlans plans = new InMemoryPlans(new TreeMap<>(), () -> false);
         public final List<Event> events = new ArrayList<>();
         private final FakeGate gate = new FakeGate();
+        private boolean failing;
 
         Controller(Course course, int parallelFrom) {
             TreeMap<ProviderId, DnsProvider> providers = new TreeMap<>();
             providers.put(DNS, new FakeDnsProvider(DNS, REGIONAL));
             LoopPorts ports = new LoopPorts(
                     () -> course.reports,
-                    new Held(course),
+                    new Held(course, this),
                     () -> List.copyOf(course.interventions),
                     plans,
                     () -> providers,
@@ -329,11 +332,24 @@ public final class Course {
                     });
             loop = new ControlLoop(ports, CourseSpecs.spec(1_000, false), OWNER, Duration.ofSeconds(3), parallelFrom);
         }
+
+        /** After a round that failed, the loop processes every name from the beginning. This one fails at its first read. */
+        RoundView processAll(Instant now) {
+            failing = true;
+            assertThatIllegalStateException().isThrownBy(() -> loop.runOnce(now, List.of()));
+            failing = false;
+            RoundView round = loop.runOnce(now, List.of());
+            assertThat(round.processed()).hasSize(round.spec().names().size());
+            return round;
+        }
     }
 
-    private record Held(Course course) implements Leadership {
+    private record Held(Course course, Controller of) implements Leadership {
         @Override
         public Optional<Lease> lease() {
+            if (of.failing) {
+                throw new IllegalStateException("this round fails");
+            }
             return course.leads ? Optional.of(new Lease(course.fence, Duration.ofSeconds(15))) : Optional.empty();
         }
 

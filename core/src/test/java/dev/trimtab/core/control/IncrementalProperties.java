@@ -57,8 +57,7 @@ class IncrementalProperties {
                 before.putAll(view.names());
                 view.names().values().forEach(seen -> met.add(seen.decision().disposition()));
                 SortedMap<SteeredName, Decided> lazy = decided(view);
-                course.thorough.loop.processAll();
-                SortedMap<SteeredName, Decided> thorough = decided(course.thorough.loop.runOnce(course.now, List.of()));
+                SortedMap<SteeredName, Decided> thorough = decided(course.thorough.processAll(course.now));
                 assertThat(lazy).as("round " + round + " at " + course.now).isEqualTo(thorough);
             }
         });
@@ -82,8 +81,7 @@ class IncrementalProperties {
                     course.reportAll();
                 }
                 RoundView lazy = course.lazy.loop.runOnce(course.now, List.of());
-                course.thorough.loop.processAll();
-                RoundView thorough = course.thorough.loop.runOnce(course.now, List.of());
+                RoundView thorough = course.thorough.processAll(course.now);
 
                 assertThat(decided(lazy)).as("at " + course.now).isEqualTo(decided(thorough));
                 assertThat(reasons(lazy)).as("at " + course.now).isEqualTo(reasons(thorough));
