@@ -161,7 +161,7 @@ class VantageCommandIT {
         assertThat(second.exit()).isEqualTo(ExitCode.ERROR.code());
         assertThat(second.err()).contains("the token was used already, at 2026-11-24T10:00:00Z");
         assertThat(directory.resolve("second")).isEmptyDirectory();
-        assertThat(api.audit.chains().toString())
+        assertThat(api.auditLog.chains().toString())
                 .contains(
                         "enrol.invite",
                         "the-config-admin",

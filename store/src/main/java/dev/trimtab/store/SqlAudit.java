@@ -137,11 +137,7 @@ final class SqlAudit implements AuditTrail {
                         .toList()));
     }
 
-    @Override
-    public SortedMap<String, List<AuditLink>> chains() {
-        return availability.runAuxiliary(SqlAudit::chains);
-    }
-
+    /** Every chain, complete and in order. */
     static SortedMap<String, List<AuditLink>> chains(Handle handle) {
         TreeMap<String, List<AuditLink>> chains = new TreeMap<>();
         handle.createQuery("SELECT " + COLUMNS + " FROM audit ORDER BY controller, sequence")

@@ -1,5 +1,6 @@
 package dev.trimtab.store;
 
+import static dev.trimtab.operations.contract.InterventionStoreContract.end;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -89,11 +90,11 @@ class BackupRestoreIT {
                     assertThat(entry.sentence()).isEqualTo("because");
                     assertThat(entry.facts()).isEqualTo("{\"k\":\"v\"}");
                 });
-                assertThat(AuditLink.flaws(store.audit().chains())).isEmpty();
+                assertThat(AuditLink.flaws(StoredAudit.read(address))).isEmpty();
                 // New entries continue the restored chain.
                 store.audit().append(new AuditEntry("e-3", NOW, "ops", "x", "y", "z"));
-                assertThat(store.audit().chains().get("a")).hasSize(3);
-                assertThat(AuditLink.flaws(store.audit().chains())).isEmpty();
+                assertThat(StoredAudit.read(address).get("a")).hasSize(3);
+                assertThat(AuditLink.flaws(StoredAudit.read(address))).isEmpty();
             }
         }
     }
@@ -170,7 +171,7 @@ class BackupRestoreIT {
         try (Store store = open(address)) {
             store.plans().putAll(9, new TreeMap<>(Map.of(WWW, PlanStoreContract.memory(WWW, 9, 1, "newer"))));
             store.plans().remove(9, API);
-            store.interventions().end("drain-1", NOW);
+            end(store.interventions(), "drain-1", NOW);
             store.interventions().put(drain("drain-3"));
             Restore.Result result = Restore.from(file("one"), address, true, NOW);
             assertThat(result.notes()).hasSize(2).allMatch(note -> note.contains("is skipped"));
@@ -259,7 +260,7 @@ class BackupRestoreIT {
                                     PlanStoreContract.memory(API, 3, 1, "a"))));
             store.interventions().put(drain("drain-1"));
             store.interventions().put(drain("drain-2"));
-            store.interventions().end("drain-2", NOW);
+            end(store.interventions(), "drain-2", NOW);
             store.drills().put(DrillStoreContract.live("drill-1", NOW));
             store.configurations().put(CONFIGURATION);
             store.audit().append(new AuditEntry("e-1", NOW, "ops", "x", "y", "z"));

@@ -95,7 +95,8 @@ class LostFileIT {
         survives(Files::delete);
 
         try (Store next = open()) {
-            assertThat(next.audit().chains().get("a")).isNotEmpty();
+            assertThat(StoredAudit.read(new StoreAddress.Embedded(file())).get("a"))
+                    .isNotEmpty();
         }
         assertThat(events)
                 .extracting(Event::sentence)

@@ -3,6 +3,7 @@ package dev.trimtab.store;
 import dev.trimtab.contract.PlanStoreContract;
 import dev.trimtab.core.event.Event;
 import dev.trimtab.core.port.PlanStore;
+import dev.trimtab.operations.audit.AuditLink;
 import dev.trimtab.operations.contract.AuditTrailContract;
 import dev.trimtab.operations.contract.DrillStoreContract;
 import dev.trimtab.operations.contract.InterventionStoreContract;
@@ -11,6 +12,8 @@ import dev.trimtab.operations.port.AuditTrail;
 import dev.trimtab.operations.port.DrillStore;
 import dev.trimtab.operations.port.InterventionStore;
 import dev.trimtab.operations.port.NoticeStore;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -18,6 +21,7 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.io.TempDir;
@@ -179,6 +183,15 @@ final class OpenStores implements AutoCloseable {
         @Override
         protected AuditTrail trail(String controller) {
             return stores.of(where.of(folder), folder, controller, NOW).audit();
+        }
+
+        @Override
+        protected SortedMap<String, List<AuditLink>> chains() {
+            try {
+                return StoredAudit.read(where.of(folder));
+            } catch (IOException missing) {
+                throw new UncheckedIOException(missing);
+            }
         }
 
         @AfterEach

@@ -1,5 +1,6 @@
 package dev.trimtab.store;
 
+import static dev.trimtab.operations.contract.InterventionStoreContract.end;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimtab.contract.PlanStoreContract;
@@ -57,7 +58,7 @@ class PostgresDataLossIT {
     }
 
     @Test
-    void controllers_restore_lost_changes_and_new_ones_are_accepted_at_once() {
+    void controllers_restore_lost_changes_and_new_ones_are_accepted_at_once() throws Exception {
         Store leader = stores.open(address, folder, "a", NOW);
         Store follower = stores.open(address, otherFolder, "b", NOW);
         leader.interventions().put(drain("drain-1"));
@@ -65,7 +66,7 @@ class PostgresDataLossIT {
         leader.plans().putAll(3, plan(API, 3, 2, "x"));
         Path before = server.snapshot();
         retry(() -> leader.plans().putAll(4, plan(WWW, 4, 1, "y")));
-        retry(() -> leader.interventions().end("drain-1", NOW));
+        retry(() -> end(leader.interventions(), "drain-1", NOW));
         retry(() -> leader.interventions().put(drain("drain-2")));
         retry(() -> leader.interventions().put(drain("drain-3")));
         eventually().until(() -> follower.interventions().all().size() == 3);
@@ -89,11 +90,11 @@ class PostgresDataLossIT {
         }
         assertThat(leader.plans().putAll(4, plan(WWW, 4, 2, "z"))).isEmpty();
         assertThat(leader.plans().all()).containsEntry(WWW, plan(WWW, 4, 2, "z").get(WWW));
-        assertThat(fresh.audit().chains().values())
+        assertThat(StoredAudit.read(address).values())
                 .anySatisfy(chain -> assertThat(chain)
                         .extracting(link -> link.entry().action())
                         .contains("store.completed"));
-        assertThat(AuditLink.flaws(fresh.audit().chains())).isEmpty();
+        assertThat(AuditLink.flaws(StoredAudit.read(address))).isEmpty();
     }
 
     private static SortedMap<SteeredName, Memory> plan(SteeredName name, long fence, long sequence, String cdn) {

@@ -70,7 +70,7 @@ class PostgresFailoverIT {
     }
 
     @Test
-    void when_the_primary_dies_the_controllers_use_the_standby_and_lose_nothing() {
+    void when_the_primary_dies_the_controllers_use_the_standby_and_lose_nothing() throws Exception {
         Store leader = stores.open(both, folder, "a", NOW);
         Store follower = stores.open(both, otherFolder, "b", NOW);
         leader.plans().putAll(3, plan(3, 1, "x"));
@@ -87,7 +87,7 @@ class PostgresFailoverIT {
             assertThat(leader.interventions().all()).containsExactly(drain("drain-1"), drain("drain-2"));
         });
         // The standby had all data, so nothing had to be restored.
-        assertThat(leader.audit().chains()).isEmpty();
+        assertThat(StoredAudit.read(both)).isEmpty();
     }
 
     @Test

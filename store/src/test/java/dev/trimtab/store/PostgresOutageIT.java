@@ -1,5 +1,6 @@
 package dev.trimtab.store;
 
+import static dev.trimtab.operations.contract.InterventionStoreContract.end;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -11,6 +12,7 @@ import dev.trimtab.core.port.PlanStore.Memory;
 import dev.trimtab.core.port.StoreException;
 import dev.trimtab.operations.audit.AuditEntry;
 import dev.trimtab.operations.audit.AuditLink;
+import dev.trimtab.operations.audit.AuditSelection;
 import dev.trimtab.operations.contract.InterventionStoreContract;
 import dev.trimtab.operations.port.InterventionStore.Durability;
 import java.nio.file.Files;
@@ -22,6 +24,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -85,7 +89,7 @@ class PostgresOutageIT {
         });
         SortedMap<SteeredName, Memory> given = follower.plans().all();
         assertThat(follower.plans().all()).isSameAs(given);
-        follower.interventions().end("drain-1", NOW);
+        end(follower.interventions(), "drain-1", NOW);
         leader.plans().remove(3, WWW);
         eventually().untilAsserted(() -> {
             assertThat(follower.plans().all()).isEmpty();
@@ -107,7 +111,7 @@ class PostgresOutageIT {
         assertThat(store.plans().all()).isEqualTo(www(3, 1, "x"));
         assertThat(store.interventions().all()).containsExactly(drain("drain-1"));
         assertThatThrownBy(() -> store.interventions().put(drain("drain-2"))).isInstanceOf(StoreException.class);
-        assertThatThrownBy(() -> store.interventions().end("drain-1", NOW)).isInstanceOf(StoreException.class);
+        assertThatThrownBy(() -> end(store.interventions(), "drain-1", NOW)).isInstanceOf(StoreException.class);
         assertThatThrownBy(() -> store.audit().append(entry("e-1"))).isInstanceOf(StoreException.class);
         assertThat(store.failures()).isGreaterThanOrEqualTo(4);
 
@@ -196,11 +200,13 @@ class PostgresOutageIT {
         store.listener()
                 .accept(Event.of(Event.Type.LEADERSHIP_GAINED, NOW, "leads").with("fence", fence));
         eventually()
-                .until(() -> store.audit().chains().getOrDefault("a", List.of()).size() == fence);
+                .until(() -> !store.audit()
+                        .select(new AuditSelection(Set.of("fence " + fence), Optional.empty()), 1)
+                        .isEmpty());
     }
 
     @Test
-    void an_emergency_drain_applies_at_once_survives_a_restart_and_is_transferred_once() {
+    void an_emergency_drain_applies_at_once_survives_a_restart_and_is_transferred_once() throws Exception {
         Store store = stores.open(address, folder, "a", NOW);
         server.kill();
         Awaitility.await()
@@ -209,7 +215,7 @@ class PostgresOutageIT {
         assertThat(store.audit().appendUrgently(entry("drain-1 start"))).isEqualTo(Durability.LOCAL);
         assertThat(store.interventions().putUrgently(drain("drain-1"))).isEqualTo(Durability.LOCAL);
         assertThat(store.interventions().putUrgently(drain("drain-2"))).isEqualTo(Durability.LOCAL);
-        assertThat(store.interventions().end("drain-2", NOW)).isPresent();
+        assertThat(end(store.interventions(), "drain-2", NOW)).isPresent();
         assertThat(store.interventions().all()).contains(drain("drain-1"));
         assertThat(store.interventions().durability("drain-1")).isEqualTo(Durability.LOCAL);
         stores.close();
@@ -224,7 +230,7 @@ class PostgresOutageIT {
         Store other = stores.open(address, otherFolder, "b", NOW);
         assertThat(other.interventions().all())
                 .containsExactly(drain("drain-1"), drain("drain-2").endedAt(NOW));
-        assertThat(other.audit().chains().get("a"))
+        assertThat(StoredAudit.read(address).get("a"))
                 .extracting(AuditLink::entry)
                 .containsExactly(entry("drain-1 start"));
     }
@@ -238,7 +244,7 @@ class PostgresOutageIT {
         byte[] lines = Files.readAllBytes(journal);
         Store first = stores.open(address, folder, "a", NOW);
         eventually().until(() -> first.interventions().durability("drain-1") == Durability.STORE);
-        first.interventions().end("drain-1", NOW);
+        end(first.interventions(), "drain-1", NOW);
         stores.close();
         assertThat(Files.size(journal)).isZero();
 
@@ -250,7 +256,7 @@ class PostgresOutageIT {
                 .until(() -> second.interventions()
                         .all()
                         .equals(List.of(drain("drain-1").endedAt(NOW))));
-        assertThat(second.audit().chains().get("a")).hasSize(1);
+        assertThat(StoredAudit.read(address).get("a")).hasSize(1);
     }
 
     @Test

@@ -90,7 +90,7 @@ class SchemaUpgradeIT {
         }
     }
 
-    private void assertContent(StoreAddress address) {
+    private void assertContent(StoreAddress address) throws IOException {
         try (Store store = Store.open(address, folder, "reader", () -> NOW, event -> {})) {
             assertThat(store.plans().highestFence()).isEqualTo(5);
             assertThat(store.plans().all()).containsOnlyKeys(WWW);
@@ -117,8 +117,8 @@ class SchemaUpgradeIT {
             assertThat(store.decisions().of(WWW, 10))
                     .extracting(Decisions.Entry::sentence)
                     .containsExactly("west is out");
-            assertThat(store.audit().chains().get("ctl-1")).hasSize(1);
-            assertThat(AuditLink.flaws(store.audit().chains())).isEmpty();
+            assertThat(StoredAudit.read(address).get("ctl-1")).hasSize(1);
+            assertThat(AuditLink.flaws(StoredAudit.read(address))).isEmpty();
         }
     }
 }

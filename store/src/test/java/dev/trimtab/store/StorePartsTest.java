@@ -277,14 +277,14 @@ class StorePartsTest {
     }
 
     @Test
-    void a_leadership_event_is_recorded_in_the_audit() {
+    void a_leadership_event_is_recorded_in_the_audit() throws Exception {
         try (Store store = open("a")) {
             store.listener()
                     .accept(Event.of(Event.Type.LEADERSHIP_GAINED, NOW, "leads").with("fence", 12));
             Awaitility.await()
                     .atMost(Duration.ofSeconds(30))
-                    .until(() -> store.audit().chains().containsKey("a"));
-            AuditLink anchor = store.audit().chains().get("a").get(0);
+                    .until(() -> StoredAudit.read(address()).containsKey("a"));
+            AuditLink anchor = StoredAudit.read(address()).get("a").get(0);
             assertThat(anchor.entry().action()).isEqualTo("leadership.gained");
             assertThat(anchor.entry().subject()).isEqualTo("fence 12");
         }
@@ -306,7 +306,7 @@ class StorePartsTest {
                     .accept(Event.of(Event.Type.LEADERSHIP_GAINED, NOW, "leads").with("fence", 12));
             Awaitility.await()
                     .atMost(Duration.ofSeconds(30))
-                    .until(() -> store.audit().chains().containsKey("a"));
+                    .until(() -> StoredAudit.read(address()).containsKey("a"));
         }
     }
 
@@ -335,7 +335,10 @@ class StorePartsTest {
     }
 
     private Store open(String controller) {
-        return Store.open(
-                new StoreAddress.Embedded(folder.resolve("trimtab.db")), folder, controller, () -> NOW, event -> {});
+        return Store.open(address(), folder, controller, () -> NOW, event -> {});
+    }
+
+    private StoreAddress address() {
+        return new StoreAddress.Embedded(folder.resolve("trimtab.db"));
     }
 }

@@ -229,7 +229,7 @@ class AccessIT extends AgainstRunningApi {
 
         assertProblem(refused, 403, "forbidden");
         assertThat(refused.body()).contains("permission operate", "the-viewer", "viewer");
-        assertThat(api.audit.chains().values().stream().flatMap(List::stream).toList())
+        assertThat(api.auditLog.chains().values().stream().flatMap(List::stream).toList())
                 .singleElement()
                 .satisfies(link -> {
                     assertThat(link.entry().actor()).isEqualTo("the-viewer");

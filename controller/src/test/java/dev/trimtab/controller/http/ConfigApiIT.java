@@ -221,7 +221,7 @@ class ConfigApiIT {
             assertThat(contract.faults("/v1/config/accept", "post", 200, JSON.readTree(accepted.body())))
                     .isEmpty();
             assertThat(api.done).containsExactly("accept " + edit.digest());
-            assertThat(api.audit.chains().toString()).contains("config.accept", "the-operator");
+            assertThat(api.auditLog.chains().toString()).contains("config.accept", "the-operator");
         }
     }
 

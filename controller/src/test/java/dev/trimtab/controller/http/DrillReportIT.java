@@ -56,7 +56,7 @@ class DrillReportIT extends AgainstRunningApi {
 
         assertThat(post("/findings/close", close)).isEqualTo(closed);
         assertThat(closed.path("findings").findValuesAsText("state")).containsExactly("open", "open", "closed");
-        assertThat(api.audit.chains().values().stream().flatMap(List::stream))
+        assertThat(api.auditLog.chains().values().stream().flatMap(List::stream))
                 .extracting(link -> link.entry().action())
                 .containsExactly("drill.finding-add", "drill.finding-assign", "drill.finding-close");
         assertThat(get("/v1/events?type=drill.*").body()).doesNotContain("failover-1");

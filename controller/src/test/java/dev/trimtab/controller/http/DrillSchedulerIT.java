@@ -89,7 +89,7 @@ class DrillSchedulerIT extends AgainstRunningApi {
         assertThat(run.outcome()).isEmpty();
         assertThat(run.stage()).isEqualTo(DrillRun.Stage.ACCEPTED);
         assertThat(run.during()).isNotEmpty();
-        assertThat(api.audit.chains().values().toString()).contains("schedule a", "drill.start");
+        assertThat(api.auditLog.chains().values().toString()).contains("schedule a", "drill.start");
     }
 
     @Test

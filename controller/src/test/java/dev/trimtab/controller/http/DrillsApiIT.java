@@ -36,7 +36,7 @@ class DrillsApiIT extends AgainstRunningApi {
         assertThat(JSON.readTree(refused.body()).path("objections")).isEqualTo(shown.path("objections"));
         assertThat(refused.body()).contains("west has no users in these regions", "not settled");
         assertThat(api.drills.all()).isEmpty();
-        assertThat(api.audit.chains().values()).allMatch(List::isEmpty);
+        assertThat(api.auditLog.chains().values()).allMatch(List::isEmpty);
     }
 
     @Test
@@ -97,7 +97,7 @@ class DrillsApiIT extends AgainstRunningApi {
         assertThat(contract().faults("DrillRun", first)).isEmpty();
         assertThat(first.at("/ending/by").asText()).isEqualTo("aborted");
         assertThat(second).isEqualTo(first);
-        assertThat(api.audit.chains().values().stream().mapToInt(List::size).sum())
+        assertThat(api.auditLog.chains().values().stream().mapToInt(List::size).sum())
                 .isEqualTo(1);
         assertThat(get("/v1/events?type=drill.*").body()).contains("aborted by");
         assertThat(contract()
@@ -122,7 +122,7 @@ class DrillsApiIT extends AgainstRunningApi {
         command("resume", "{}");
         command("pause", "{}");
 
-        assertThat(api.audit.chains().values().stream().mapToInt(List::size).sum())
+        assertThat(api.auditLog.chains().values().stream().mapToInt(List::size).sum())
                 .isEqualTo(3);
         assertProblem(send("POST", "/v1/drill-runs/drill-1/pause", "{\"ttl\":\"2h\"}"), 400, "validation-failed");
     }

@@ -167,7 +167,7 @@ class DryRunIT extends AgainstRunningApi {
         return String.join(
                 "\n",
                 api.interventions.all().toString(),
-                api.audit.chains().values().stream()
+                api.auditLog.chains().values().stream()
                         .flatMap(List::stream)
                         .map(AuditLink::toString)
                         .collect(Collectors.joining("\n")),

@@ -46,7 +46,7 @@ class EnrolApiIT extends AgainstRunningApi {
                     .isEqualTo(
                             before.replace("\nprobes:", "\n  - { name: iad, region: eu, network: AS64503 }\nprobes:"));
             assertThat(enrolling.keys).containsEntry("iad", "");
-            assertThat(enrolling.audit.chains().toString()).contains("and with it the vote of this vantage");
+            assertThat(enrolling.auditLog.chains().toString()).contains("and with it the vote of this vantage");
         }
     }
 

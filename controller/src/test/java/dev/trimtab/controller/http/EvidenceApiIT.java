@@ -65,7 +65,7 @@ class EvidenceApiIT extends AgainstRunningApi {
                         .toString())
                 .isEqualTo("[\"west\"]");
         assertThat(api.asked).containsExactly(new ProbeRequest(new TargetId(Rounds.WWW, new CdnId("west"))));
-        assertThat(api.audit.chains().get("test"))
+        assertThat(api.auditLog.chains().get("test"))
                 .extracting(link -> link.entry().action() + ", " + link.entry().subject() + ", "
                         + link.entry().sentence())
                 .containsExactly(
@@ -81,7 +81,7 @@ class EvidenceApiIT extends AgainstRunningApi {
                         .path("code")
                         .asText())
                 .isEqualTo("not-found");
-        assertThat(api.audit.chains().get("test"))
+        assertThat(api.auditLog.chains().get("test"))
                 .as("a refused request is not audited")
                 .hasSize(2);
     }

@@ -52,7 +52,7 @@ class ExtensionIT extends AgainstRunningApi {
                 .isEqualTo(api.now.get().plus(Duration.ofHours(2)).toString());
         assertThat(JSON.readTree(get(drain).body())).isEqualTo(shown);
         assertThat(get("/v1/events?type=drain.extended&cdn=west").body()).contains("extended by api-token");
-        assertThat(api.audit.chains().values().toString()).contains("drain.extend");
+        assertThat(api.auditLog.chains().values().toString()).contains("drain.extend");
         assertThat(api.wakes).hasValue(2);
     }
 

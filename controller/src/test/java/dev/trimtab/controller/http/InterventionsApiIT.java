@@ -101,7 +101,7 @@ class InterventionsApiIT extends AgainstRunningApi {
         JsonNode listed = JSON.readTree(get("/v1/drains").body());
         assertThat(contract().faults("/v1/drains", "get", 200, listed)).isEmpty();
         assertThat(listed.path("items").findValuesAsText("lastResort")).containsExactlyInAnyOrder("false", "true");
-        assertThat(api.audit.chains().values().toString()).contains("west is drained except as a last resort by");
+        assertThat(api.auditLog.chains().values().toString()).contains("west is drained except as a last resort by");
         assertProblem(send("POST", "/v1/drains", DRAIN.replace("{", "{\"lastResort\":1,")), 400, "validation-failed");
     }
 

@@ -98,7 +98,7 @@ class SignInIT extends AgainstRunningApi {
     }
 
     private List<String> audited() {
-        return api.audit.chains().values().stream()
+        return api.auditLog.chains().values().stream()
                 .flatMap(List::stream)
                 .map(link -> link.entry().actor() + " " + link.entry().action())
                 .toList();

@@ -60,13 +60,13 @@ class StoreOutageApiIT extends AgainstRunningApi {
         String id = drain.path("id").asText();
         api.now.set(api.now.get().plusSeconds(5));
         assertThat(send("DELETE", "/v1/drains/" + id, "").statusCode()).isEqualTo(200);
-        assertThat(api.audit.chains().get("test"))
+        assertThat(api.auditLog.chains().get("test"))
                 .extracting(AuditLink::entry)
                 .extracting(entry -> entry.action() + " " + entry.subject() + " " + entry.actor())
                 .containsExactly("drain.start " + id + " api-token", "drain.end " + id + " api-token");
         api.interventions.away(true);
         send("POST", "/v1/drains", DRAIN.formatted("false"));
-        assertThat(api.audit.chains().get("test"))
+        assertThat(api.auditLog.chains().get("test"))
                 .as("the attempt is audited although it was refused")
                 .hasSize(3);
     }

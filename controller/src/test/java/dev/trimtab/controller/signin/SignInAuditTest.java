@@ -15,7 +15,7 @@ class SignInAuditTest {
     private final AuditTrail trail = store.of("controller-1");
 
     private List<String> actors() {
-        return trail.chains().values().stream()
+        return store.chains().values().stream()
                 .flatMap(List::stream)
                 .map(link -> link.entry().actor())
                 .toList();

@@ -6,7 +6,6 @@ import dev.trimtab.operations.audit.AuditLink;
 import dev.trimtab.operations.audit.AuditSelection;
 import java.time.Instant;
 import java.util.List;
-import java.util.SortedMap;
 
 /**
  * Records who did what and why, in one hash chain for each controller. An entry is written before the change that it
@@ -43,7 +42,4 @@ public interface AuditTrail {
      * @throws StoreException when the store cannot be read
      */
     List<AuditLink> select(AuditSelection selection, int most);
-
-    /** Every chain, complete and in order. */
-    SortedMap<String, List<AuditLink>> chains();
 }

@@ -2,7 +2,6 @@ package dev.trimtab.operations.port;
 
 import dev.trimtab.core.intervention.Intervention;
 import dev.trimtab.core.port.StoreException;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -53,16 +52,6 @@ public interface InterventionStore {
      * @throws StoreException when the change was not stored, or when the result is unknown
      */
     Optional<Intervention> change(String id, Function<Intervention, Optional<Intervention>> change);
-
-    /**
-     * Ends an intervention now by changing its {@code until}. Empty when there is none with that id, or when it has
-     * ended already.
-     *
-     * @throws StoreException when the end was not stored, or when the result is unknown
-     */
-    default Optional<Intervention> end(String id, Instant now) {
-        return change(id, one -> one.activeAt(now) ? Optional.of(one.endedAt(now)) : Optional.empty());
-    }
 
     /** Where an intervention is stored. */
     enum Durability {

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
@@ -20,6 +21,9 @@ public abstract class AuditTrailContract {
 
     /** The trail of the given controller. All controllers share one store. */
     protected abstract AuditTrail trail(String controller);
+
+    /** Every chain in that store, complete and in order. */
+    protected abstract SortedMap<String, List<AuditLink>> chains();
 
     protected static AuditEntry entry(String id) {
         return new AuditEntry(
@@ -31,9 +35,9 @@ public abstract class AuditTrailContract {
         trail("a").append(entry("1"));
         trail("a").append(entry("2"));
         trail("b").append(entry("3"));
-        assertThat(trail("b").chains()).containsOnlyKeys("a", "b");
-        assertThat(trail("a").chains().get("a")).extracting(AuditLink::entry).containsExactly(entry("1"), entry("2"));
-        assertThat(AuditLink.flaws(trail("a").chains())).isEmpty();
+        assertThat(chains()).containsOnlyKeys("a", "b");
+        assertThat(chains().get("a")).extracting(AuditLink::entry).containsExactly(entry("1"), entry("2"));
+        assertThat(AuditLink.flaws(chains())).isEmpty();
     }
 
     @Test
@@ -61,7 +65,7 @@ public abstract class AuditTrailContract {
     void a_repeated_entry_is_stored_once() {
         trail("a").append(entry("1"));
         trail("a").append(entry("1"));
-        assertThat(trail("a").chains().get("a")).hasSize(1);
+        assertThat(chains().get("a")).hasSize(1);
     }
 
     @Test
@@ -69,12 +73,12 @@ public abstract class AuditTrailContract {
         trail("a").append(entry("1"));
         trail("b").append(entry("2"));
         trail("b").anchor(7, NOW);
-        AuditLink anchor = trail("b").chains().get("b").get(1);
+        AuditLink anchor = chains().get("b").get(1);
         assertThat(anchor.entry().action()).isEqualTo("leadership.gained");
         assertThat(anchor.heads())
                 .containsOnlyKeys("a")
-                .containsEntry("a", trail("a").chains().get("a").get(0).head());
-        assertThat(AuditLink.flaws(trail("a").chains())).isEmpty();
+                .containsEntry("a", chains().get("a").get(0).head());
+        assertThat(AuditLink.flaws(chains())).isEmpty();
     }
 
     @Test
@@ -83,7 +87,7 @@ public abstract class AuditTrailContract {
         trail("a").append(entry("2"));
         trail("b").anchor(7, NOW);
         trail("a").append(entry("3"));
-        TreeMap<String, List<AuditLink>> chains = new TreeMap<>(trail("a").chains());
+        TreeMap<String, List<AuditLink>> chains = new TreeMap<>(chains());
         List<AuditLink> whole = List.copyOf(chains.get("a"));
         assertThat(AuditLink.flaws(chains)).isEmpty();
 

@@ -43,6 +43,11 @@ public abstract class InterventionStoreContract {
         return new Claim("ops", "it \"fails\" — ünïcode", since, until, new TreeSet<>(List.of("changes-per-hour")));
     }
 
+    /** Ends an intervention now. Empty when there is none with that id, or when it has ended already. */
+    public static Optional<Intervention> end(InterventionStore store, String id, Instant now) {
+        return store.change(id, one -> one.activeAt(now) ? Optional.of(one.endedAt(now)) : Optional.empty());
+    }
+
     @Test
     void every_kind_of_intervention_is_unchanged_after_a_restart() {
         Claim claim = claim(NOW, NOW.plusSeconds(60));
@@ -67,10 +72,10 @@ public abstract class InterventionStoreContract {
     @Test
     void an_ended_intervention_has_ended_for_all_controllers() {
         store().put(drain("drain-1", NOW.minusSeconds(60)));
-        Optional<Intervention> ended = store().end("drain-1", NOW);
+        Optional<Intervention> ended = end(store(), "drain-1", NOW);
         assertThat(ended.map(one -> one.claim().until())).contains(NOW);
-        assertThat(store().end("drain-1", NOW)).isEmpty();
-        assertThat(store().end("drain-2", NOW)).isEmpty();
+        assertThat(end(store(), "drain-1", NOW)).isEmpty();
+        assertThat(end(store(), "drain-2", NOW)).isEmpty();
         assertThat(store().all()).containsExactly(ended.orElseThrow());
         assertThat(reopenedAt(NOW).all()).containsExactly(ended.orElseThrow());
     }
@@ -94,7 +99,7 @@ public abstract class InterventionStoreContract {
     @Test
     void a_repeated_put_does_not_restart_an_ended_intervention() {
         store().put(drain("drain-1", NOW.minusSeconds(60)));
-        store().end("drain-1", NOW);
+        end(store(), "drain-1", NOW);
         store().put(drain("drain-1", NOW.minusSeconds(60)));
         assertThat(store().all()).singleElement().matches(one -> !one.activeAt(NOW));
     }
@@ -106,7 +111,7 @@ public abstract class InterventionStoreContract {
         store().put(taken);
         assertThat(taken.activeAt(NOW)).isTrue();
 
-        store().end("drain-1", ahead);
+        end(store(), "drain-1", ahead);
 
         assertThat(store().all()).isNotEmpty().noneMatch(known -> known.activeAt(NOW));
     }
@@ -124,7 +129,7 @@ public abstract class InterventionStoreContract {
     void a_returned_list_does_not_change() {
         store().put(drain("drain-1", NOW.minusSeconds(60)));
         List<Intervention> given = store().all();
-        store().end("drain-1", NOW);
+        end(store(), "drain-1", NOW);
         store().put(drain("drain-2", NOW));
         assertThat(given).containsExactly(drain("drain-1", NOW.minusSeconds(60)));
     }

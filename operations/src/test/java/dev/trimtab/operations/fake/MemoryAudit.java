@@ -37,7 +37,8 @@ public final class MemoryAudit {
         }
     }
 
-    private synchronized SortedMap<String, List<AuditLink>> copy() {
+    /** Every chain, complete and in order. */
+    public synchronized SortedMap<String, List<AuditLink>> chains() {
         TreeMap<String, List<AuditLink>> copy = new TreeMap<>(chains);
         copy.replaceAll((controller, chain) -> List.copyOf(chain));
         return copy;
@@ -58,7 +59,7 @@ public final class MemoryAudit {
         @Override
         public void anchor(long fence, Instant now) {
             TreeMap<String, String> heads = new TreeMap<>();
-            copy().forEach((other, chain) -> heads.put(other, chain.getLast().head()));
+            chains().forEach((other, chain) -> heads.put(other, chain.getLast().head()));
             heads.remove(controller);
             add(controller, new AuditEntry("leadership-" + fence, now, "trimtab", "leadership.gained", "", ""), heads);
         }
@@ -68,17 +69,12 @@ public final class MemoryAudit {
             if (unreadable) {
                 throw StoreException.refused("the disk is gone", new IllegalStateException("as the test says"));
             }
-            return copy().values().stream()
+            return chains().values().stream()
                     .flatMap(List::stream)
                     .filter(link -> selection.contains(link.entry()))
                     .sorted(Comparator.comparing(link -> link.entry().at()))
                     .limit(most)
                     .toList();
-        }
-
-        @Override
-        public SortedMap<String, List<AuditLink>> chains() {
-            return copy();
         }
     }
 }

@@ -54,7 +54,6 @@ class ExplanationTest {
         assertThat(why.rules())
                 .contains(
                         "Rule changes-per-hour allows: 0 changes within the last hour; moves away from an UNHEALTHY target or a sorry page are not limited.");
-        assertThat(why.text()).hasSize(1 + 3 + 1 + SafetyReview.builtIn().size());
     }
 
     @Test

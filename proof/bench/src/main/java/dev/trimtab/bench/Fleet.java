@@ -129,7 +129,7 @@ final class Fleet {
     void makeAllDue() {
         store.interventions().all().stream()
                 .filter(freeze -> freeze.activeAt(now))
-                .forEach(freeze -> store.interventions().end(freeze.id(), now));
+                .forEach(freeze -> store.end(freeze.id(), now));
         Intervention.Claim claim = new Intervention.Claim(
                 "bench", "makes all names due", now, now.plus(Duration.ofHours(1)), new TreeSet<>());
         store.interventions()

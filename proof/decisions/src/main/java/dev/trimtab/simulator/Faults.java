@@ -171,7 +171,7 @@ final class Faults {
             }
             case DRAIN_ENDED_EARLY -> {
                 String id = newIntervention(length.plusHours(1), false);
-                yield () -> world.store().interventions().end(id, world.now());
+                yield () -> world.store().end(id, world.now());
             }
             case PIN -> {
                 newIntervention(length, true);

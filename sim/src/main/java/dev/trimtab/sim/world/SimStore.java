@@ -42,6 +42,11 @@ public final class SimStore {
         return new Interventions(clock);
     }
 
+    /** Ends an intervention that is in force, as an operator does. */
+    public void end(String id, Instant now) {
+        interventions.replaceAll(one -> one.id().equals(id) && one.activeAt(now) ? one.endedAt(now) : one);
+    }
+
     /** Deletes everything. */
     public void lose() {
         memories.clear();

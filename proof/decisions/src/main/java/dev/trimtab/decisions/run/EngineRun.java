@@ -182,7 +182,7 @@ public final class EngineRun {
                         Intervention.Freeze.Scope.valueOf(freeze.scope().toUpperCase(Locale.ROOT));
                 begin(new Intervention.Freeze(freeze.id(), Optional.of(name), scope, claim(freeze.until())));
             }
-            case CaseEvent.End end -> world.store().interventions().end(end.id(), now());
+            case CaseEvent.End end -> world.store().end(end.id(), now());
             case CaseEvent.Approve approve ->
                 seen().map(NameView::decision)
                         .filter(decision -> decision.disposition() == Decision.Disposition.AWAIT_APPROVAL)
