@@ -20,7 +20,6 @@ import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.ServerWebSocket;
 import io.vertx.core.net.ServerSSLOptions;
 import java.io.IOException;
-import java.math.BigInteger;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
@@ -212,13 +211,6 @@ public final class Gateway implements AutoCloseable {
                 .forEach(connection -> connection.sendSuspicion(bytes)));
         checkTimer = vertx.setPeriodic(CHECK_MILLIS, any -> checkConnections());
         LOG.info("The gateway for vantages listens on {}", where);
-    }
-
-    /** The serial numbers of the certificates of a vantage's open connections. */
-    synchronized List<BigInteger> serials(VantageId vantage) {
-        return connections.getOrDefault(vantage, new ArrayDeque<>()).stream()
-                .map(connection -> connection.certificate().serial())
-                .toList();
     }
 
     private void requested(HttpServerRequest request) {

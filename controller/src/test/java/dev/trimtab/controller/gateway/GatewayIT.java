@@ -338,7 +338,7 @@ final class GatewayIT {
             // Without a handshake the gateway closes the connection, and this read returns.
             assertThat(halfOpen.getInputStream().read()).isEqualTo(-1);
             assertThat(silent.closed.get(60, TimeUnit.SECONDS)).isNotNull();
-            await().atMost(PATIENCE).until(() -> gateway.serials(FRA).isEmpty());
+            await().atMost(PATIENCE).until(() -> gateway.all().isEmpty());
         }
     }
 
@@ -392,7 +392,7 @@ final class GatewayIT {
                         InstantSource.system());
                 HttpClient client =
                         HttpClient.newBuilder().sslContext(authority.trusting()).build()) {
-            assertThat(enrolling.serials(FRA)).isEmpty();
+            assertThat(enrolling.all()).isEmpty();
             assertThat(answer(client, there, "POST", "/enrol")).isEqualTo("200 enrolled");
             for (String[] other : new String[][] {{"GET", "/enrol"}, {"POST", "/v1/link"}, {"GET", "/v1/overview"}}) {
                 assertThat(answer(client, there, other[0], other[1]))

@@ -115,8 +115,8 @@ final class GatewayLinkIT extends ClusterLinkContract<GatewayLink> {
         authority.vantage(folder.resolve("fra"), "fra");
         // Revoking the old certificate proves that the new one is used, because reports still arrive.
         await().atMost(PATIENCE)
-                .until(() -> first.serials(FRA).equals(List.of(serial("fra")))
-                        || second.serials(FRA).equals(List.of(serial("fra"))));
+                .until(() -> serials(first, FRA).equals(List.of(serial("fra")))
+                        || serials(second, FRA).equals(List.of(serial("fra"))));
         Files.writeString(folder.resolve("revoked"), old.toString(16) + " # was fra's\n");
         awaitSent(link, assignment, 100);
         assertThat(cluster.count(Refusal.REVOKED)).isZero();
@@ -150,7 +150,8 @@ final class GatewayLinkIT extends ClusterLinkContract<GatewayLink> {
         awaitSent(joined, assigned(joined), 1);
 
         await().atMost(PATIENCE)
-                .until(() -> !serial("old").equals(old) && renewing.serials(FRA).equals(List.of(serial("old"))));
+                .until(() ->
+                        !serial("old").equals(old) && serials(renewing, FRA).equals(List.of(serial("old"))));
         assertThat(Files.readString(folder.resolve("old/tls.key"))).isEqualTo(key);
         awaitSent(joined, assigned(joined), 100);
     }
@@ -181,8 +182,8 @@ final class GatewayLinkIT extends ClusterLinkContract<GatewayLink> {
                 folder.resolve("fra/tls.key"),
                 java.nio.file.StandardCopyOption.REPLACE_EXISTING);
         await().atMost(PATIENCE)
-                .until(() -> first.serials(FRA).equals(List.of(serial("fra")))
-                        || second.serials(FRA).equals(List.of(serial("fra"))));
+                .until(() -> serials(first, FRA).equals(List.of(serial("fra")))
+                        || serials(second, FRA).equals(List.of(serial("fra"))));
         awaitSent(link, assignment, 20);
     }
 
@@ -206,8 +207,8 @@ final class GatewayLinkIT extends ClusterLinkContract<GatewayLink> {
         Files.writeString(folder.resolve("revoked"), serial("fra").toString(16) + "\n");
 
         await().atMost(PATIENCE)
-                .until(() -> first.serials(FRA).isEmpty()
-                        && second.serials(FRA).isEmpty()
+                .until(() -> serials(first, FRA).isEmpty()
+                        && serials(second, FRA).isEmpty()
                         && cluster.count(Refusal.REVOKED) > 2);
         assertThat(link.report(report(assignment, 1, 50))).isFalse();
         assertThat(cluster.refused)
@@ -236,7 +237,7 @@ final class GatewayLinkIT extends ClusterLinkContract<GatewayLink> {
                 .until(() -> events.stream()
                         .anyMatch(event -> event.type() == Event.Type.CERTIFICATE_TROUBLE
                                 && event.sentence().contains("the certificate of vantage fra expires in")));
-        await().atMost(PATIENCE).until(() -> first.serials(FRA).isEmpty());
+        await().atMost(PATIENCE).until(() -> serials(first, FRA).isEmpty());
         assertThat(shortlived.report(report(assigned(shortlived), 1, 50))).isFalse();
     }
 
@@ -246,7 +247,7 @@ final class GatewayLinkIT extends ClusterLinkContract<GatewayLink> {
 
         cluster.take(cluster.without(NYC));
 
-        await().atMost(PATIENCE).until(() -> first.serials(NYC).isEmpty());
+        await().atMost(PATIENCE).until(() -> serials(first, NYC).isEmpty());
         cluster.take(cluster.spec);
         awaitSent(otherLink, assigned(otherLink), 50);
     }
@@ -378,6 +379,15 @@ final class GatewayLinkIT extends ClusterLinkContract<GatewayLink> {
                 InstantSource.system());
         open.push(gateway);
         return gateway;
+    }
+
+    /** The serial numbers of the certificates of a vantage's open connections. */
+    private static List<BigInteger> serials(Gateway gateway, VantageId vantage) {
+        return gateway.all().stream()
+                .map(VantageConnection::certificate)
+                .filter(certificate -> certificate.vantage().equals(vantage))
+                .map(VantageCertificate::serial)
+                .toList();
     }
 
     private BigInteger serial(String identity) throws Exception {

@@ -4,11 +4,11 @@ import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Expiry;
 import dev.trimtab.cache.Caches;
 import dev.trimtab.core.name.SteeredName;
+import dev.trimtab.dns.MachineResolvers;
 import dev.trimtab.dns.ReservedNames;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +19,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.xbill.DNS.Name;
@@ -40,6 +41,7 @@ public final class PublicDns implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(PublicDns.class);
 
     private final List<InetSocketAddress> resolvers;
+    private final Supplier<List<InetSocketAddress>> ofMachine;
     private final int port;
     private final InstantSource clock;
     private final ScheduledExecutorService scheduler = Executors.newSingleThreadScheduledExecutor(
@@ -57,15 +59,21 @@ public final class PublicDns implements AutoCloseable {
 
     /** @param resolvers queried in turn; when empty, those of this machine, which are not asked for reserved names */
     public PublicDns(List<InetSocketAddress> resolvers, InstantSource clock) {
-        this(resolvers, ZoneSurveyor.DNS_PORT, clock);
+        this(resolvers, MachineResolvers.CURRENT, ZoneSurveyor.DNS_PORT, clock);
     }
 
     /**
      * @param resolvers as above
+     * @param ofMachine the resolvers of this machine
      * @param port of authoritative servers: 53 except in tests
      */
-    public PublicDns(List<InetSocketAddress> resolvers, int port, InstantSource clock) {
+    PublicDns(
+            List<InetSocketAddress> resolvers,
+            Supplier<List<InetSocketAddress>> ofMachine,
+            int port,
+            InstantSource clock) {
         this.resolvers = List.copyOf(resolvers);
+        this.ofMachine = ofMachine;
         this.port = port;
         this.clock = clock;
         this.lookedUp = Caches.create("zones", ZONES_MAX, Expiry.writing((zone, pause) -> pause), clock);
@@ -93,11 +101,6 @@ public final class PublicDns implements AutoCloseable {
                 this::refresh, RETRY_AFTER.toMillis(), RETRY_AFTER.toMillis(), TimeUnit.MILLISECONDS);
     }
 
-    /** The zones that are looked up. */
-    SortedSet<String> zones() {
-        return Collections.unmodifiableSortedSet(zones);
-    }
-
     private void refresh() {
         for (String zone : zones) {
             if (lookedUp.getIfPresent(zone) == null) {
@@ -112,7 +115,7 @@ public final class PublicDns implements AutoCloseable {
     }
 
     private void refreshZone(String zone, Optional<Known> before) {
-        ZoneSurveyor surveyor = new ZoneSurveyor(resolvers, port, clock);
+        ZoneSurveyor surveyor = new ZoneSurveyor(resolvers.isEmpty() ? ofMachine.get() : resolvers, port, clock);
         ZoneSurvey survey = surveyor.survey(zone);
         List<ZoneSurvey.Nameserver> reachable = survey.reachable();
         List<InetSocketAddress> servers =

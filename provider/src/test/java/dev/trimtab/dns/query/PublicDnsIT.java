@@ -10,6 +10,8 @@ import dev.trimtab.core.verify.ServerAnswer;
 import dev.trimtab.provider.server.LogLines;
 import dev.trimtab.provider.server.SignedUpdate;
 import dev.trimtab.provider.server.SmallInternet;
+import java.net.DatagramPacket;
+import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -24,6 +26,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.xbill.DNS.CNAMERecord;
 import org.xbill.DNS.DClass;
+import org.xbill.DNS.Message;
 import org.xbill.DNS.Name;
 
 /** Verification that knows only a name: it uses a resolver, a parent zone and child zones on real servers. */
@@ -109,17 +112,28 @@ class PublicDnsIT {
     }
 
     @Test
-    void reserved_names_are_not_looked_up_at_this_machines_resolvers() {
-        PublicDns publicDns = new PublicDns(List.of(), InstantSource.system());
-        open = Optional.of(publicDns);
-        List<String> log = LogLines.during(() -> {
-            publicDns.setZones(new TreeSet<>(List.of("steer.example.com.")));
-            publicDns.setZones(new TreeSet<>(List.of("steer.example.com.")));
-        });
+    void reserved_names_are_not_looked_up_at_this_machines_resolvers() throws Exception {
+        try (DatagramSocket resolver = new DatagramSocket(0, InetAddress.getLoopbackAddress())) {
+            InetSocketAddress address = (InetSocketAddress) resolver.getLocalSocketAddress();
+            PublicDns publicDns =
+                    new PublicDns(List.of(), () -> List.of(address), address.getPort(), InstantSource.system());
+            open = Optional.of(publicDns);
+            // Zones are looked up in the order of their names, and each lookup begins with the parent.
+            TreeSet<String> zones = new TreeSet<>(List.of("steer.example.com.", "steer.trimtab.dev."));
+            List<String> log = LogLines.during(() -> {
+                publicDns.setZones(zones);
+                publicDns.setZones(zones);
+            });
 
-        assertThat(log).filteredOn(line -> line.contains("TRIMTAB_RESOLVERS")).hasSize(1);
-        assertThat(publicDns.serversOf(name("steer"))).isEmpty();
-        assertThat(publicDns.zones()).isEmpty();
+            assertThat(log)
+                    .filteredOn(line -> line.contains("TRIMTAB_RESOLVERS"))
+                    .hasSize(1);
+            assertThat(publicDns.serversOf(name("steer"))).isEmpty();
+            DatagramPacket first = new DatagramPacket(new byte[512], 512);
+            resolver.setSoTimeout(30_000);
+            resolver.receive(first);
+            assertThat(new Message(first.getData()).getQuestion().getName()).hasToString("trimtab.dev.");
+        }
     }
 
     private static ServerAnswer seen(DnsjavaResolver resolver, SteeredName name) throws Exception {
@@ -129,6 +143,7 @@ class PublicDnsIT {
     private PublicDns lookingUp(String... zones) {
         PublicDns publicDns = new PublicDns(
                 List.of(internet.orElseThrow().resolver()),
+                () -> List.of(internet.orElseThrow().resolver()),
                 internet.orElseThrow().port(),
                 InstantSource.system());
         open = Optional.of(publicDns);
