@@ -56,12 +56,8 @@ public final class DevelopmentCa {
         return leaf(file, now, hosts);
     }
 
-    /** Creates a certificate that expired a day ago. */
-    public Leaf expiredLeaf(String file, String... hosts) throws IOException {
-        return leaf(file, now.minus(LIFE).minus(Duration.ofDays(1)), hosts);
-    }
-
-    private Leaf leaf(String file, Instant made, String... hosts) throws IOException {
+    /** The same for a certificate that is valid for 30 days from {@code made}. */
+    public Leaf leaf(String file, Instant made, String... hosts) throws IOException {
         X509Bundle bundle = build(() -> {
             CertificateBuilder builder = valid(new CertificateBuilder(), made)
                     .ecp256()

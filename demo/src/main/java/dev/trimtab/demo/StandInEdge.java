@@ -58,13 +58,9 @@ public final class StandInEdge {
                         .addKeyPath(key.toString()));
     }
 
-    /** Starts listening. The port is known afterwards. */
+    /** Starts listening, and returns the port. */
     public synchronized Future<Integer> start() {
         return listen().map(listening -> listening.actualPort());
-    }
-
-    public synchronized int port() {
-        return port;
     }
 
     public StandInMode mode() {

@@ -36,6 +36,7 @@ class StandInEdgeTest {
     private final Vertx vertx = Vertx.vertx();
     private HttpClient client;
     private StandInEdge edge;
+    private int port;
     private int control;
 
     private record Response(int status, String body, Optional<String> mitigated) {}
@@ -45,7 +46,7 @@ class StandInEdgeTest {
         DevelopmentCa ca = DevelopmentCa.create(folder, Instant.now());
         DevelopmentCa.Leaf leaf = ca.leaf("edge-a", HOST);
         edge = new StandInEdge(vertx, "edge-a", HOST, 0, leaf.certificate(), leaf.key());
-        get(edge.start());
+        port = get(edge.start());
         control = get(new StandInControl(vertx, edge).start(0));
         client = vertx.createHttpClient(new HttpClientOptions()
                 .setSsl(true)
@@ -116,12 +117,10 @@ class StandInEdgeTest {
 
     @Test
     void a_refusing_edge_closes_its_port_and_opens_the_same_one_again() throws Exception {
-        int port = edge.port();
         get(edge.become(StandInMode.REFUSE));
         assertThatThrownBy(() -> get(probe(HOST))).hasCauseInstanceOf(ConnectException.class);
 
         get(edge.become(StandInMode.OK));
-        assertThat(edge.port()).isEqualTo(port);
         assertThat(get(probe(HOST)).status()).isEqualTo(200);
     }
 
@@ -138,7 +137,7 @@ class StandInEdgeTest {
 
     private Future<Response> probe(String host, long timeoutMillis) {
         RequestOptions options = new RequestOptions()
-                .setServer(SocketAddress.inetSocketAddress(edge.port(), "127.0.0.1"))
+                .setServer(SocketAddress.inetSocketAddress(port, "127.0.0.1"))
                 .setHost(HOST)
                 .setPort(443)
                 .setURI("/")

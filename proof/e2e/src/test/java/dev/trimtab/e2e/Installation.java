@@ -62,7 +62,7 @@ final class Installation implements AutoCloseable {
         this.folder = folder;
         DevelopmentCa ca = DevelopmentCa.create(folder, Instant.now());
         Nginx.Certificate good = certificate(ca.leaf("site", HOST, OTHER_HOST));
-        Nginx.Certificate expired = certificate(ca.expiredLeaf("expired", HOST, OTHER_HOST));
+        Nginx.Certificate expired = certificate(ca.leaf("expired", Instant.EPOCH, HOST, OTHER_HOST));
         List<Integer> ports = Stream.generate(FreePort::any).limit(6).toList();
         List<String> hosts = List.of(HOST, OTHER_HOST);
         edgeA = opened(Nginx.start(folder.resolve("edge-a"), "127.0.0.1", ports.get(0), hosts, good, expired));
