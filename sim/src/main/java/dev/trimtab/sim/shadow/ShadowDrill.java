@@ -110,10 +110,8 @@ public final class ShadowDrill {
     private final Instant start;
     private final List<TimedEvent> events = new ArrayList<>();
     private int eventsLeftOut;
-    private Instant now;
     private Optional<Instant> faultAt = Optional.empty();
-    private long second;
-    private long changedAt;
+    private Instant changedAt;
     private Publication published;
 
     private ShadowDrill(
@@ -126,7 +124,7 @@ public final class ShadowDrill {
             Drill drill) {
         this.drill = drill;
         this.start = round.at();
-        this.now = start;
+        this.changedAt = start;
         this.name = seen.spec().asAutomatic();
         this.alone = round.spec()
                 .with(
@@ -183,7 +181,7 @@ public final class ShadowDrill {
             return;
         }
         if (events.size() < EVENTS_MAX) {
-            events.add(new TimedEvent(Duration.between(faultAt.get(), now), event.sentence()));
+            events.add(new TimedEvent(Duration.between(faultAt.get(), world.now()), event.sentence()));
         } else {
             eventsLeftOut++;
         }
@@ -191,39 +189,42 @@ public final class ShadowDrill {
 
     private Shown run(Scenario scenario, BooleanSupplier inTime) {
         Instant latest = start.plus(SETTLES_WITHIN);
-        while (now.isBefore(latest) && !settled() && inTime.getAsBoolean()) {
+        while (world.now().isBefore(latest) && !settled() && inTime.getAsBoolean()) {
             round(Scenario.Faults.NONE);
             advance(at -> Scenario.Faults.NONE);
         }
         SortedMap<RegionId, Shares> before = shares();
-        Instant began = now;
+        Instant began = world.now();
         faultAt = Optional.of(began);
-        changedAt = second;
+        changedAt = world.now();
         Reaction reaction = new Reaction(drill, before);
         Function<Instant, Scenario.Faults> faults = at -> at.isBefore(began.plus(scenario.lasts()))
                 ? scenario.at(Duration.between(began, at))
                 : Scenario.Faults.NONE;
         List<Instant> onsets = scenario.onsets().stream().map(began::plus).toList();
-        while (now.isBefore(began.plus(scenario.lasts())) && inTime.getAsBoolean()) {
-            RoundView round = round(faults.apply(now));
-            reaction.see(Duration.between(began, now), round, world.zones());
-            if (onsets.stream().anyMatch(at -> !at.isBefore(now) && !at.isAfter(now.plusSeconds(LONG_STEP_SECONDS)))) {
-                changedAt = second;
+        while (world.now().isBefore(began.plus(scenario.lasts())) && inTime.getAsBoolean()) {
+            RoundView round = round(faults.apply(world.now()));
+            reaction.see(Duration.between(began, world.now()), round, world.zones());
+            if (onsets.stream()
+                    .anyMatch(at ->
+                            !at.isBefore(world.now()) && !at.isAfter(world.now().plusSeconds(LONG_STEP_SECONDS)))) {
+                changedAt = world.now();
             }
             advance(faults);
         }
-        Instant mended = now;
-        changedAt = second;
-        boolean over = !now.isBefore(began.plus(scenario.lasts()));
+        Instant mended = world.now();
+        changedAt = world.now();
+        boolean over = !world.now().isBefore(began.plus(scenario.lasts()));
         if (over) {
-            events.add(new TimedEvent(Duration.between(began, now), "the fault is over"));
+            events.add(new TimedEvent(Duration.between(began, world.now()), "the fault is over"));
         }
-        while (!shares().equals(before) && now.isBefore(mended.plus(RETURNS_WITHIN)) && inTime.getAsBoolean()) {
+        while (!shares().equals(before) && world.now().isBefore(mended.plus(RETURNS_WITHIN)) && inTime.getAsBoolean()) {
             round(Scenario.Faults.NONE);
             advance(at -> Scenario.Faults.NONE);
         }
         if (eventsLeftOut > 0) {
-            events.add(new TimedEvent(Duration.between(began, now), eventsLeftOut + " later events are not shown"));
+            events.add(new TimedEvent(
+                    Duration.between(began, world.now()), eventsLeftOut + " later events are not shown"));
         }
         Optional<Duration> moved = reaction.applied(scenario.onsets());
         boolean restored = over && shares().equals(before);
@@ -234,18 +235,19 @@ public final class ShadowDrill {
                 before,
                 reaction.fewest(),
                 moved,
-                restored ? Optional.of(Duration.between(mended, now)) : Optional.empty(),
+                restored ? Optional.of(Duration.between(mended, world.now())) : Optional.empty(),
                 reaction.detected(scenario.onsets()),
                 reaction.decided(),
                 completed(moved));
-        if (restored || !now.isBefore(mended.plus(RETURNS_WITHIN))) {
+        if (restored || !world.now().isBefore(mended.plus(RETURNS_WITHIN))) {
             return scenario.judged(shown);
         }
         return shown.ending(
                 moved,
                 new DrillOutcome(
                         DrillOutcome.By.ABORTED,
-                        "the request's time was used up after " + DrillResults.text(Duration.between(began, now))
+                        "the request's time was used up after "
+                                + DrillResults.text(Duration.between(began, world.now()))
                                 + " of simulated time; choose a shorter fault or incident"));
     }
 
@@ -275,15 +277,15 @@ public final class ShadowDrill {
 
     private RoundView round(Scenario.Faults faults) {
         world.zones().forEach(zone -> zone.callResult(faults.calls(zone.id())));
-        faults.interventions(now).forEach(world.store().interventions()::put);
-        agents.probe(second, faults);
-        agents.reports(second, faults).forEach(report -> controller.feed().receive(report, now));
-        RoundView round = controller.lead(now);
+        faults.interventions(world.now()).forEach(world.store().interventions()::put);
+        agents.probe(second(), faults);
+        agents.reports(second(), faults).forEach(report -> controller.feed().receive(report, world.now()));
+        RoundView round = controller.lead(world.now());
         Publication next = Optional.ofNullable(round.names().get(drill.name()))
                 .flatMap(NameView::publication)
                 .orElse(published);
         if (!next.plan().shares().equals(shares())) {
-            changedAt = second;
+            changedAt = world.now();
         }
         published = next;
         return round;
@@ -291,12 +293,15 @@ public final class ShadowDrill {
 
     /** Lets the time pass until the next round. */
     private void advance(Function<Instant, Scenario.Faults> faults) {
-        long further = second - changedAt < CLOSELY_SECONDS ? 1 : LONG_STEP_SECONDS;
+        long further = world.now().isBefore(changedAt.plusSeconds(CLOSELY_SECONDS)) ? 1 : LONG_STEP_SECONDS;
         // Every second is simulated for the agents, because each agent probes at most once per call.
         for (long i = 1; i < further; i++) {
-            agents.probe(second + i, faults.apply(now.plusSeconds(i)));
+            agents.probe(second() + i, faults.apply(world.now().plusSeconds(i)));
         }
-        second += further;
-        now = now.plusSeconds(further);
+        world.now(world.now().plusSeconds(further));
+    }
+
+    private long second() {
+        return Duration.between(start, world.now()).toSeconds();
     }
 }
