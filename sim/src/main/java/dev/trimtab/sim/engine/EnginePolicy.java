@@ -84,11 +84,6 @@ public final class EnginePolicy implements Policy {
         };
     }
 
-    /** What the script does to the controllers. */
-    InjectedFaults injects() {
-        return injects;
-    }
-
     private static ScriptConfiguration configuration(Script script, ReplayWorld world, List<String> scopes) {
         List<ScriptConfiguration.Role> roles = script.targets().stream()
                 .map(target -> new ScriptConfiguration.Role(

@@ -22,6 +22,7 @@ import dev.trimtab.operations.whatif.DryRun;
 import dev.trimtab.sim.replay.Script;
 import dev.trimtab.sim.replay.ScriptStep;
 import dev.trimtab.sim.world.SimController;
+import dev.trimtab.sim.world.SimFeed;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -59,11 +60,6 @@ final class InjectedFaults {
                 .forEach(line -> line.inject()
                         .filter(inject -> inject.maps().containsKey("replay_reports"))
                         .ifPresent(inject -> oldReports.add(new ReplayedReports(script, line, inject))));
-    }
-
-    /** The second controller of a network partition, while it lasts. */
-    Optional<PartitionedEngine> split() {
-        return split;
     }
 
     List<String> refused() {
@@ -110,7 +106,11 @@ final class InjectedFaults {
         } else if (inject.words().containsKey("operator")) {
             operator(inject, at);
         } else if (inject.words().containsKey("split")) {
-            split = Optional.of(PartitionedEngine.begin(engine, inject, line.until(), at));
+            SimController second = engine.controller(
+                    "ctl-2",
+                    new SimFeed(),
+                    engine.world().store().interventions().all());
+            split = Optional.of(PartitionedEngine.begin(engine, second, inject, line.until(), at));
         }
     }
 

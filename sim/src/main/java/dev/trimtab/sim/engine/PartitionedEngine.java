@@ -10,7 +10,6 @@ import dev.trimtab.core.observe.Report;
 import dev.trimtab.core.spec.FailureClass;
 import dev.trimtab.sim.replay.Script;
 import dev.trimtab.sim.world.SimController;
-import dev.trimtab.sim.world.SimFeed;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -27,7 +26,6 @@ import java.util.TreeMap;
  * prevent wrong writes.
  */
 final class PartitionedEngine {
-    private static final String SECOND = "ctl-2";
     private static final Duration ROUND = Duration.ofSeconds(1);
 
     private final Engine engine;
@@ -37,38 +35,34 @@ final class PartitionedEngine {
     private final Map<VantageId, Map<CheckId, CheckTally>> seen = new TreeMap<>();
     private final String leader;
 
-    private PartitionedEngine(Engine engine, SortedMap<String, String> view, String leader, Duration until) {
+    private PartitionedEngine(
+            Engine engine, SimController controller, SortedMap<String, String> view, String leader, Duration until) {
         this.engine = engine;
         this.view = view;
         this.leader = leader;
         this.until = until;
-        this.controller = engine.controller(
-                SECOND, new SimFeed(), engine.world().store().interventions().all());
+        this.controller = controller;
     }
 
     /** The controller that is named first holds the lease when the partition begins. */
-    static PartitionedEngine begin(Engine engine, Script.Inject inject, Duration until, Instant at) {
+    static PartitionedEngine begin(
+            Engine engine, SimController second, Script.Inject inject, Duration until, Instant at) {
         TreeMap<String, String> view = new TreeMap<>();
         inject.maps()
                 .getOrDefault("ctl-2_view", new TreeMap<>())
                 .forEach((target, word) ->
                         view.put(ScriptConfiguration.cdn(target).value(), word));
-        boolean second = inject.word("split").orElse("").startsWith(SECOND);
-        PartitionedEngine split = new PartitionedEngine(
-                engine, view, second ? SECOND : engine.main().id(), until);
-        if (second) {
+        String leader = engine.main().id();
+        if (inject.word("split").orElse("").startsWith(second.id())) {
+            leader = second.id();
             engine.world().election().expire();
-            engine.world().election().renew(SECOND, at);
+            engine.world().election().renew(leader, at);
         }
-        return split;
+        return new PartitionedEngine(engine, second, view, leader, until);
     }
 
     boolean lasts(Duration at) {
         return at.compareTo(until) < 0;
-    }
-
-    SimController controller() {
-        return controller;
     }
 
     /** Runs a round of the second controller with the reports that it has received. */

@@ -6,7 +6,6 @@ import dev.trimtab.core.name.SteeredName;
 import dev.trimtab.core.name.VantageId;
 import dev.trimtab.core.observe.Report;
 import java.time.Instant;
-import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -55,9 +54,5 @@ public sealed interface RecordingEntry {
     record End(Instant at, String why) implements RecordingEntry {}
 
     /** Summary of a file that was read. */
-    record Read(long reports, boolean cut, List<Gap> gaps) {
-        public Read {
-            gaps = List.copyOf(gaps);
-        }
-    }
+    record Read(long reports, boolean cut) {}
 }

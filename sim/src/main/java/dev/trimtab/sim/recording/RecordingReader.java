@@ -43,7 +43,6 @@ public final class RecordingReader {
 
     private final Consumer<RecordingEntry> sink;
     private final Map<Integer, List<CheckId>> lists = new HashMap<>();
-    private final List<RecordingEntry.Gap> gaps = new ArrayList<>();
     private long reports;
     private long line;
 
@@ -82,7 +81,7 @@ public final class RecordingReader {
             if (line == 0) {
                 throw new DamagedException("byte 0", lines.cut() ? "ends before its first record" : "is empty");
             }
-            return new RecordingEntry.Read(reports, lines.cut(), gaps);
+            return new RecordingEntry.Read(reports, lines.cut());
         }
     }
 
@@ -188,10 +187,8 @@ public final class RecordingReader {
     }
 
     private RecordingEntry.Gap gap(JsonNode node) {
-        RecordingEntry.Gap gap = new RecordingEntry.Gap(
+        return new RecordingEntry.Gap(
                 node.path("lost").asLong(-1), time(node, "from"), time(node, "to"), word(node, "why"));
-        gaps.add(gap);
-        return gap;
     }
 
     private static Instant time(JsonNode node, String field) {

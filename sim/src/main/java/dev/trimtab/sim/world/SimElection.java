@@ -50,13 +50,6 @@ public final class SimElection {
         until = Instant.MIN;
     }
 
-    /** Deletes the record of the last leader. All candidates then wait as if a lease had just been taken. */
-    public void forget(Instant now) {
-        fence = 0;
-        holder = "";
-        until = now.plus(LEASE);
-    }
-
     private final class View implements Leadership {
         private final String controller;
         private final InstantSource time;

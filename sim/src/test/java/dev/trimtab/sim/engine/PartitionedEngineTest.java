@@ -2,60 +2,100 @@ package dev.trimtab.sim.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.trimtab.core.health.Verdict;
 import dev.trimtab.core.name.RegionId;
+import dev.trimtab.core.observe.Outcome;
+import dev.trimtab.core.observe.ProbeResult;
 import dev.trimtab.core.safety.Decision;
+import dev.trimtab.core.spec.CdnKind;
+import dev.trimtab.core.spec.ProbeKind;
 import dev.trimtab.sim.replay.Policy;
-import dev.trimtab.sim.replay.PublishedDecision;
 import dev.trimtab.sim.replay.ReplayRun;
-import dev.trimtab.sim.replay.ReplayWorld;
 import dev.trimtab.sim.replay.Script;
-import dev.trimtab.sim.replay.ScriptStep;
-import java.util.ArrayList;
+import dev.trimtab.sim.world.SimController;
+import dev.trimtab.sim.world.SimFeed;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Two controllers with different views that write to one zone: only the leader may write. */
 class PartitionedEngineTest {
-    /** Runs the engine and records the decisions of the second controller. */
-    private static final class RecordingPolicy implements Policy.Maker {
-        private final List<Decision> followerDecisions = new ArrayList<>();
+    private static final Policy.Maker ENGINE = EnginePolicy.under(EngineSettings.DEFAULT);
 
-        @Override
-        public String word() {
-            return "recording";
+    /** The second controller's decision after ten minutes of a partition in which all probes pass. */
+    private static Decision followersDecision(String viewOfA) {
+        Script script =
+                Small.script("- {t: [0m, 10m], inject: {split: [ctl-1, ctl-2], ctl-2_view: {A: " + viewOfA + "}}}");
+        List<String> agents = List.of("fra", "ams", "waw");
+        ScriptConfiguration configuration = new ScriptConfiguration(
+                new TreeMap<>(Map.of("eu", 1.0)),
+                List.of(edge("A", 80), edge("B", 20)),
+                agents.stream()
+                        .map(id -> new ScriptConfiguration.AgentSpec(id, "eu", 64_500 + agents.indexOf(id)))
+                        .toList(),
+                new TreeMap<>(Map.of(ScriptConfiguration.ALL, new TreeSet<>(Set.of(ProbeKind.APPLICATION)))));
+        Engine engine = new Engine(
+                configuration,
+                EngineSettings.DEFAULT,
+                script.step(),
+                script.t0().minusSeconds(3_600));
+        for (int minute = -40; minute < 0; minute++) {
+            allPass(engine, agents, script.t0().plusSeconds(60L * minute));
         }
+        Script.Line line = script.events().getFirst();
+        SimController follower = engine.controller("ctl-2", new SimFeed(), List.of());
+        PartitionedEngine split =
+                PartitionedEngine.begin(engine, follower, line.inject().orElseThrow(), line.until(), script.t0());
+        for (Duration after = Duration.ZERO; split.lasts(after); after = after.plus(script.step())) {
+            allPass(engine, agents, script.t0().plus(after));
+            split.round(engine.reported(), script.t0().plus(after));
+        }
+        return follower.loop()
+                .view()
+                .orElseThrow()
+                .names()
+                .firstEntry()
+                .getValue()
+                .decision();
+    }
 
-        @Override
-        public Policy policy(Script script, ReplayWorld world, List<String> scopes) {
-            EnginePolicy engine =
-                    (EnginePolicy) EnginePolicy.under(EngineSettings.DEFAULT).policy(script, world, scopes);
-            return (ScriptStep tick) -> {
-                PublishedDecision decided = engine.decide(tick);
-                engine.injects()
-                        .split()
-                        .flatMap(split -> split.controller().loop().view())
-                        .ifPresent(view -> followerDecisions.add(
-                                view.names().firstEntry().getValue().decision()));
-                return decided;
-            };
+    private static ScriptConfiguration.Role edge(String id, double weight) {
+        return new ScriptConfiguration.Role(id, CdnKind.EDGE, weight, 10, new TreeMap<>(), 0.9, 0.9);
+    }
+
+    private static void allPass(Engine engine, List<String> agents, Instant at) {
+        for (String agent : agents) {
+            for (String target : List.of("A", "B")) {
+                engine.probe(
+                        agent, target, ProbeKind.APPLICATION, ProbeResult.Turn.INTERVAL, new Outcome.Pass(), 1, "");
+            }
         }
+        engine.report(agents, at);
+        engine.round(at);
     }
 
     @Test
-    void a_follower_decides_from_its_own_view_and_writes_nothing() {
-        RecordingPolicy recording = new RecordingPolicy();
+    void a_follower_decides_from_its_own_view() {
+        Decision decision = followersDecision("bad");
+        assertThat(decision.disposition()).isEqualTo(Decision.Disposition.STAND_BY);
+        assertThat(decision.wanted().orElseThrow().in(RegionId.DEFAULT).of(ScriptConfiguration.cdn("A")))
+                .isLessThan(8_000);
+    }
+
+    @Test
+    void a_follower_that_sees_a_failure_writes_nothing() {
         ReplayRun run = ReplayRun.of(
                 Small.script("- {t: [20m, 50m], inject: {split: [ctl-1, ctl-2], ctl-2_view: {A: bad}}}"),
-                recording,
+                ENGINE,
                 Set.of());
-
-        assertThat(recording.followerDecisions).hasSize(30);
-        Decision last = recording.followerDecisions.get(29);
-        assertThat(last.disposition()).isEqualTo(Decision.Disposition.STAND_BY);
-        assertThat(last.wanted().orElseThrow().in(RegionId.DEFAULT).of(ScriptConfiguration.cdn("A")))
-                .isLessThan(8_000);
+        assertThat(run.steps().subList(20, 50).stream().flatMap(step -> step.decided().because().stream()))
+                .anyMatch(event -> event.startsWith("verdict.changed") && event.contains("unhealthy"));
         assertThat(run.score().dnsWrites()).isZero();
         assertThat(share(run, 49)).isEqualTo(80);
         assertThat(writers(run)).isEmpty();
@@ -63,27 +103,17 @@ class PartitionedEngineTest {
 
     @Test
     void targets_without_reports_are_unknown() {
-        RecordingPolicy recording = new RecordingPolicy();
-        ReplayRun.of(
-                Small.script("- {t: [20m, 30m], inject: {split: [ctl-1, ctl-2], ctl-2_view: {A: unknown}}}"),
-                recording,
-                Set.of());
-
-        assertThat(recording
-                        .followerDecisions
-                        .get(9)
-                        .verdicts()
-                        .get(RegionId.DEFAULT)
-                        .get(ScriptConfiguration.cdn("A"))
-                        .state())
-                .hasToString("UNKNOWN");
+        assertThat(followersDecision("unknown").verdicts().get(RegionId.DEFAULT))
+                .extractingByKeys(ScriptConfiguration.cdn("A"), ScriptConfiguration.cdn("B"))
+                .extracting(Verdict::state)
+                .containsExactly(Verdict.State.UNKNOWN, Verdict.State.HEALTHY);
     }
 
     @Test
     void the_leader_writes_from_its_view_and_the_follower_does_not_revert_it() {
         ReplayRun run = ReplayRun.of(
                 Small.script("- {t: [20m, 50m], inject: {split: [ctl-2, ctl-1], ctl-2_view: {A: bad}}}"),
-                new RecordingPolicy(),
+                ENGINE,
                 Set.of());
 
         assertThat(share(run, 30)).isLessThan(80);
@@ -91,6 +121,11 @@ class PartitionedEngineTest {
         for (ReplayRun.Step step : run.steps().subList(20, 50)) {
             assertThat(step.decided().writers()).doesNotContain("ctl-1");
         }
+        assertThat(IntStream.range(0, run.steps().size())
+                        .filter(minute -> run.steps().get(minute).decided().because().stream()
+                                .anyMatch(event -> event.startsWith("system.leader-gained"))))
+                .as("the partition lasts as long as its line says")
+                .containsExactly(20, 50);
         for (int minute = 25; minute < 50; minute++) {
             assertThat(share(run, minute)).isLessThanOrEqualTo(share(run, 25));
         }
@@ -102,7 +137,7 @@ class PartitionedEngineTest {
         ReplayRun run = ReplayRun.of(Small.script("""
                         - {t: [10m, 20m], where: {target: A}, fail: 1, ev: invented}
                         - {t: [40m, 45m], inject: {replay_reports: {from: 12m, to: 18m}}}
-                        """), new RecordingPolicy(), Set.of());
+                        """), ENGINE, Set.of());
 
         int dropped = run.steps().subList(40, 45).stream()
                 .mapToInt(step -> step.decided().droppedReports())

@@ -38,7 +38,8 @@ final class RecordingReaderTest {
             assertThat(accepted.report().control()).isEqualTo(Report.Control.SEEN);
             assertThat(accepted.report().observations()).hasSize(2);
         });
-        assertThat(read.gaps())
+        assertThat(records)
+                .filteredOn(RecordingEntry.Gap.class::isInstance)
                 .containsExactly(new RecordingEntry.Gap(7, Tape.at(20), Tape.at(22), "the reader was too slow"));
     }
 

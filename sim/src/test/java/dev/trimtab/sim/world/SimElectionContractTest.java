@@ -17,9 +17,10 @@ class SimElectionContractTest extends LeadershipContract {
     }
 
     private static final class Simulated implements Arena {
-        private final SimElection election = new SimElection();
+        private SimElection election = new SimElection();
         private final List<Runner> living = new ArrayList<>();
         private Instant now = Instant.parse("2026-11-25T10:00:00Z");
+        private Instant waitsUntil = Instant.MIN;
         private int number;
 
         @Override
@@ -51,9 +52,12 @@ class SimElectionContractTest extends LeadershipContract {
             throw new AssertionError("not within 100 s: " + what);
         }
 
+        /** A new election knows no leader and no fence. The candidates wait as if a lease had just been taken. */
         @Override
         public void loseRecord() {
-            election.forget(now);
+            election = new SimElection();
+            waitsUntil = now.plus(SimElection.LEASE);
+            living.forEach(Runner::enter);
         }
 
         /** A simulation has only one clock, which also measures leases. */
@@ -65,7 +69,7 @@ class SimElectionContractTest extends LeadershipContract {
 
         private final class Runner implements Contender {
             private final String id;
-            private final Leadership leadership;
+            private Leadership leadership;
             private boolean silent;
 
             Runner(String identity, int number) {
@@ -74,15 +78,19 @@ class SimElectionContractTest extends LeadershipContract {
                 this.leadership = election.of(id, () -> now);
             }
 
+            void enter() {
+                leadership = election.of(id, () -> now);
+            }
+
             void renew() {
-                if (!silent) {
+                if (!silent && !now.isBefore(waitsUntil)) {
                     election.renew(id, now);
                 }
             }
 
             @Override
             public Leadership leadership() {
-                return new Leaving(this, leadership);
+                return new Leaving(this);
             }
 
             @Override
@@ -113,26 +121,26 @@ class SimElectionContractTest extends LeadershipContract {
         }
 
         /** A closed candidate no longer competes for the lease. */
-        private record Leaving(Runner process, Leadership inner) implements Leadership {
+        private record Leaving(Runner process) implements Leadership {
             @Override
             public Optional<Lease> lease() {
-                return inner.lease();
+                return process.leadership.lease();
             }
 
             @Override
             public Optional<Lease> raiseAbove(long fence) {
-                return inner.raiseAbove(fence);
+                return process.leadership.raiseAbove(fence);
             }
 
             @Override
             public Sight seen() {
-                return inner.seen();
+                return process.leadership.seen();
             }
 
             @Override
             public void close() {
                 process.kill();
-                inner.close();
+                process.leadership.close();
             }
         }
     }
