@@ -266,17 +266,14 @@ public abstract class DnsProviderContract extends OtherTypesContract {
     // ---- planning ----
 
     @Test
-    void planning_sends_nothing_and_shows_what_would_be_sent() {
+    void planning_sends_nothing_and_shows_what_would_be_written() {
         SteeredName name = freshName();
         RecordSet wanted = set(name, 1, 7_000, 3_000);
         Snapshot before = read(name);
 
         Change change = plannedWrite(wanted);
 
-        assertThat(change.requests())
-                .isNotEmpty()
-                .allSatisfy(request -> assertThat(request).isNotBlank());
-        assertThat(String.join("\n", change.requests())).contains("cdn0.example.net");
+        assertThat(change.wanted().answers().toString()).contains("cdn0.example.net");
         assertThat(read(name)).isEqualTo(before);
     }
 

@@ -269,9 +269,7 @@ public final class FakeDnsProvider implements DnsProvider {
             return new Proposal.Refused(id + " cannot hold " + wanted.type());
         }
         RecordSet expressed = capabilities.expressed(wanted, current);
-        return current.holds(expressed)
-                ? new Proposal.Nothing()
-                : new Proposal.Write(new Change(expressed, current, List.of("hold " + expressed)));
+        return current.holds(expressed) ? new Proposal.Nothing() : new Proposal.Write(new Change(expressed, current));
     }
 
     @Override
@@ -279,8 +277,7 @@ public final class FakeDnsProvider implements DnsProvider {
         RecordSet expressed = capabilities.expressed(wanted, foreign);
         return Optional.of(Adoption.objection(wanted, foreign, List.of())
                 .<Proposal>map(Proposal.Refused::new)
-                .orElseGet(() -> new Proposal.Write(new Change(
-                        expressed, foreign, List.of("hold " + expressed + " instead of " + foreign.raw())))));
+                .orElseGet(() -> new Proposal.Write(new Change(expressed, foreign))));
     }
 
     @Override

@@ -10,13 +10,8 @@ import java.util.SortedMap;
  *
  * @param wanted the records after the write, as the provider can express them
  * @param from the records that were read before; a conditional write checks them
- * @param requests the requests to send, for dry runs and the audit trail; no secrets
  */
-public record Change(RecordSet wanted, Snapshot from, List<String> requests) {
-    public Change {
-        requests = List.copyOf(requests);
-    }
-
+public record Change(RecordSet wanted, Snapshot from) {
     /**
      * Last check before a write: a change of shares must not change name, record type or TTL, and must not add answers.
      * Plans cannot express such changes, so a violation is a bug in a provider's adapter.

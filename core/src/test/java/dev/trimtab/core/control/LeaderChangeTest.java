@@ -187,7 +187,7 @@ class LeaderChangeTest {
         world.run(Duration.ofSeconds(8));
         assertThat(world.published().of(A)).isZero();
         // It arrives when the new leader has been writing for some seconds, long before the regular read.
-        world.provider.apply(new Change(old, world.provider.look(WWW), List.of("late")), Duration.ofSeconds(3));
+        world.provider.apply(new Change(old, world.provider.look(WWW)), Duration.ofSeconds(3));
         world.run(Duration.ofSeconds(20));
         assertThat(world.published().of(A)).isZero();
         assertThat(heldOfA(world)).isZero();
@@ -227,7 +227,7 @@ class LeaderChangeTest {
         world.fail(A, FailureClass.STATUS);
         for (Duration later : List.of(Duration.ofSeconds(95), Duration.ofMinutes(3), Duration.ofMinutes(4))) {
             world.run(later);
-            world.provider.apply(new Change(old, world.provider.look(WWW), List.of("late")), Duration.ofSeconds(3));
+            world.provider.apply(new Change(old, world.provider.look(WWW)), Duration.ofSeconds(3));
             assertThat(heldOfA(world)).isPositive();
             world.run(Duration.ofSeconds(2));
             assertThat(heldOfA(world)).as("after %s more", later).isZero();
@@ -246,7 +246,7 @@ class LeaderChangeTest {
         world.run(Duration.ofSeconds(45));
         assertThat(world.writes()).isEqualTo(writes);
 
-        world.provider.apply(new Change(old, world.provider.look(WWW), List.of("late")), Duration.ofSeconds(3));
+        world.provider.apply(new Change(old, world.provider.look(WWW)), Duration.ofSeconds(3));
         assertThat(heldOfA(world)).isPositive();
         world.run(Duration.ofSeconds(2));
         assertThat(heldOfA(world)).isZero();
@@ -262,7 +262,7 @@ class LeaderChangeTest {
         world.run(Duration.ofMinutes(4));
         assertThat(heldOfA(world)).isZero();
 
-        world.provider.apply(new Change(old, world.provider.look(WWW), List.of("late")), Duration.ofSeconds(3));
+        world.provider.apply(new Change(old, world.provider.look(WWW)), Duration.ofSeconds(3));
         assertThat(heldOfA(world)).isPositive();
         world.run(Duration.ofSeconds(2));
         assertThat(heldOfA(world)).isZero();
@@ -285,7 +285,7 @@ class LeaderChangeTest {
         world.run(Duration.ofSeconds(8));
         world.leadership.lose();
         RecordSet edited = RecordSets.withAnswers(world.provider.applied().getLast(), first.answers());
-        world.provider.apply(new Change(edited, world.provider.look(WWW), List.of("drift")), Duration.ofSeconds(3));
+        world.provider.apply(new Change(edited, world.provider.look(WWW)), Duration.ofSeconds(3));
         world.run(Duration.ofMinutes(5));
         assertThat(drifts(world)).hasSize(1);
         world.run(Duration.ofMinutes(6));

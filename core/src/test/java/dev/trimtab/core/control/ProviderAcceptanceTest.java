@@ -147,14 +147,14 @@ class ProviderAcceptanceTest {
     void a_change_of_other_attributes_than_the_shares_is_not_sent() {
         RecordSet wanted = publication(5, 1, 5_000).recordSet(NAME, OWNER);
         Snapshot absent = Snapshot.absent(WWW);
-        assertThat(new Change(wanted, absent, List.of()).violation(wanted, FakeDnsProvider.EXACT))
+        assertThat(new Change(wanted, absent).violation(wanted, FakeDnsProvider.EXACT))
                 .isEmpty();
         RecordSet slow = new RecordSet(WWW, wanted.type(), Duration.ofHours(1), wanted.answers(), wanted.mark());
-        assertThat(new Change(slow, absent, List.of()).violation(wanted, FakeDnsProvider.EXACT))
+        assertThat(new Change(slow, absent).violation(wanted, FakeDnsProvider.EXACT))
                 .hasValueSatisfying(message -> assertThat(message).contains("TTL of 3600 s, configured are 5 s"));
         RecordSet typed =
                 new RecordSet(WWW, NameSpec.RecordType.ADDRESS, wanted.ttl(), wanted.answers(), wanted.mark());
-        assertThat(new Change(typed, absent, List.of()).violation(wanted, FakeDnsProvider.EXACT))
+        assertThat(new Change(typed, absent).violation(wanted, FakeDnsProvider.EXACT))
                 .hasValueSatisfying(message -> assertThat(message).contains("ADDRESS, configured is CNAME"));
         RecordSet elsewhere = new RecordSet(
                 WWW,
@@ -163,12 +163,12 @@ class ProviderAcceptanceTest {
                 wanted.answers(),
                 new TreeMap<>(Map.of(new RegionId("eu"), wanted.answers())),
                 wanted.mark());
-        assertThat(new Change(elsewhere, absent, List.of()).violation(wanted, FakeDnsProvider.EXACT))
+        assertThat(new Change(elsewhere, absent).violation(wanted, FakeDnsProvider.EXACT))
                 .hasValueSatisfying(
                         message -> assertThat(message).contains("own answers for regions [eu], the plan for []"));
         RecordSet strange = RecordSets.withAnswers(
                 wanted, List.of(new WeightedAnswer(A, new Answer.Cname(new HostName("x.example.net")), Shares.WHOLE)));
-        assertThat(new Change(strange, absent, List.of()).violation(wanted, FakeDnsProvider.EXACT))
+        assertThat(new Change(strange, absent).violation(wanted, FakeDnsProvider.EXACT))
                 .hasValueSatisfying(message -> assertThat(message).contains("x.example.net"));
     }
 
@@ -236,8 +236,7 @@ class ProviderAcceptanceTest {
         RecordSet wanted = change.wanted();
         return new Change(
                 new RecordSet(wanted.name(), wanted.type(), Duration.ofHours(1), wanted.answers(), wanted.mark()),
-                change.from(),
-                change.requests());
+                change.from());
     }
 
     /** @param evidenceAt arrival time of the reports behind the plan, if no time passed since the start */

@@ -68,7 +68,7 @@ public record ApiClient<K extends Secret, T>(
             return new Call("GET", path, "");
         }
 
-        /** Text for previews and messages. */
+        /** Text for messages. */
         @Override
         public String toString() {
             return (method + " " + path + " " + (headers.isEmpty() ? "" : headers + " ") + body).strip();

@@ -112,9 +112,6 @@ public abstract class ServiceAdapter implements DnsProvider {
         return current.holds(expressed);
     }
 
-    /** The requests that replace the held records, for previews. */
-    protected abstract List<String> requests(RecordSet expressed, Snapshot current);
-
     /** Why our records cannot be removed; empty when they can. */
     protected Optional<String> removalObstacle(Snapshot held) {
         return held.holding() == Snapshot.Holding.OURS
@@ -203,7 +200,7 @@ public abstract class ServiceAdapter implements DnsProvider {
     private Proposal change(RecordSet expressed, Snapshot current) {
         return obstacle(expressed, current)
                 .<Proposal>map(Proposal.Refused::new)
-                .orElseGet(() -> new Proposal.Write(new Change(expressed, current, requests(expressed, current))));
+                .orElseGet(() -> new Proposal.Write(new Change(expressed, current)));
     }
 
     @Override

@@ -175,14 +175,6 @@ public final class AkamaiGtmProvider extends ServiceAdapter {
                 : Optional.empty();
     }
 
-    /** One call replaces the property. Former targets of a foreign one remain in it, disabled. */
-    @Override
-    protected List<String> requests(RecordSet expressed, Snapshot current) {
-        return layout.changes(expressed, PropertyLayout.read(current)).stream()
-                .map(property -> "PUT " + vendor.path("/properties/" + property.name()) + " " + property.line())
-                .toList();
-    }
-
     // ---- writing ----
 
     @Override

@@ -192,13 +192,6 @@ public final class AzureDnsProvider extends ServiceAdapter {
                         .filter(severalTypes -> !possible));
     }
 
-    @Override
-    protected List<String> requests(RecordSet expressed, Snapshot current) {
-        return HeldName.of(current).changes(expressed).stream()
-                .map(set -> put(expressed.name(), set).toString())
-                .toList();
-    }
-
     private static Optional<String> tooManyAddresses(RecordSet expressed) {
         WeightedAnswer only = expressed.answers().get(0);
         return only.answer() instanceof Answer.Addresses addresses

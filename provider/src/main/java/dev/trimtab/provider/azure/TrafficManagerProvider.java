@@ -179,11 +179,6 @@ public final class TrafficManagerProvider extends ServiceAdapter {
     }
 
     @Override
-    protected List<String> requests(RecordSet expressed, Snapshot current) {
-        return List.of(put(expressed, current).toString());
-    }
-
-    @Override
     protected Optional<String> inexpressible(RecordSet wanted) {
         if (profile(wanted.name()).isEmpty()) {
             return Optional.of(noProfile(wanted.name()));

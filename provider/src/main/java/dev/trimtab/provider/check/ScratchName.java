@@ -151,7 +151,7 @@ final class ScratchName {
                 if (proposal instanceof Proposal.Nothing) {
                     unconfirmed = false;
                     left = provider.retirable(held);
-                    return new Outcome.Written(accepted.orElse(new Change(held.heldOf(wanted), held, List.of())));
+                    return new Outcome.Written(accepted.orElse(new Change(held.heldOf(wanted), held)));
                 }
                 if (accepted.isPresent()) {
                     trouble = "accepted, but the provider still returns other records: " + held.raw();

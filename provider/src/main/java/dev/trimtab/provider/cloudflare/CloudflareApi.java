@@ -104,7 +104,7 @@ final class CloudflareApi {
     }
 
     /** The call with the known IDs in its path. */
-    Call addressed(Call call) {
+    private Call addressed(Call call) {
         String path = call.path();
         for (Map.Entry<String, String> id : ids.entrySet()) {
             path = path.replace(id.getKey(), id.getValue());

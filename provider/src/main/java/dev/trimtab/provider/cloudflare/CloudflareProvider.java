@@ -168,11 +168,6 @@ public final class CloudflareProvider extends ServiceAdapter {
         return objection.or(() -> tooLarge(expressed.name(), RecordChanges.between(held, expressed)));
     }
 
-    @Override
-    protected List<String> requests(RecordSet expressed, Snapshot current) {
-        return List.of(writer.preview(RecordChanges.between(steered(current), expressed)));
-    }
-
     private Optional<String> tooLarge(SteeredName name, RecordChanges changes) {
         return writer.fits(changes)
                 ? Optional.empty()

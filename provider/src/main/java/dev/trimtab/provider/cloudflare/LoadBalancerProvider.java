@@ -199,18 +199,6 @@ public final class LoadBalancerProvider extends ServiceAdapter {
                 : DnsRecord.readAll(foreign.raw()).stream().map(DnsRecord::type).toList();
     }
 
-    /** One call creates a load balancer, which takes precedence over plain records; these remain. */
-    @Override
-    protected List<String> requests(RecordSet expressed, Snapshot current) {
-        // A pool that does not exist yet has no ID, so the preview shows its name.
-        Call call = call(
-                expressed, current, host -> pools.of(host).map(OriginPool::id).orElse(OriginPool.name(host)));
-        return Stream.concat(
-                        hosts(expressed).stream().map(host -> "pool " + OriginPool.name(host) + " answers " + host),
-                        Stream.of(api.addressed(call).toString()))
-                .toList();
-    }
-
     /** The call that replaces or creates the load balancer. */
     private Call call(RecordSet wanted, Snapshot current, Function<HostName, String> ids) {
         Optional<LoadBalancer> held = balancer(current);

@@ -106,11 +106,6 @@ final class RecordWriter extends ZoneWriter<RecordWriter.ZoneMark, RecordChanges
                 .toList();
     }
 
-    /** The request for this name alone, for dry runs. */
-    String preview(RecordChanges changes) {
-        return api.addressed(batch(mark(), List.of(changes))).toString();
-    }
-
     private Call batch(Optional<ZoneMark> mark, List<RecordChanges> changes) {
         List<RecordChanges> all = new ArrayList<>(List.of(ZoneMark.replacement(mark, api.zone())));
         all.addAll(changes);

@@ -91,11 +91,6 @@ public final class EmbeddedProvider extends ServiceAdapter {
     }
 
     @Override
-    protected List<String> requests(RecordSet expressed, Snapshot current) {
-        return requests(expressed);
-    }
-
-    @Override
     protected WriteResult apply(Change change, CallContext context) {
         RecordSet wanted = change.wanted();
         // Repeat the checks of plan(), since the change may have been created by hand.
@@ -203,10 +198,10 @@ public final class EmbeddedProvider extends ServiceAdapter {
                 Optional.of(set.ttl()),
                 Optional.of(set.mark()),
                 set.mark().generation().toString(),
-                String.join("\n", requests(set)));
+                String.join("\n", lines(set)));
     }
 
-    private static List<String> requests(RecordSet set) {
+    private static List<String> lines(RecordSet set) {
         List<String> lines = new ArrayList<>();
         set.answers()
                 .forEach(answer -> lines.add(set.name() + " " + set.ttl().toSeconds() + " " + set.type() + " "

@@ -155,12 +155,6 @@ public final class GoogleProvider extends ServiceAdapter {
                 .filter(tooLarge -> NameChange.fitting(List.of(change)) == 0));
     }
 
-    /** One change replaces the held record sets, ours or foreign ones. */
-    @Override
-    protected List<String> requests(RecordSet expressed, Snapshot current) {
-        return List.of(zone.preview(SteeredSets.of(current).change(expressed, current.holding())));
-    }
-
     // ---- writing ----
 
     @Override

@@ -138,11 +138,6 @@ final class ManagedZone extends ZoneReader<GoogleRecordSet> {
                         : Result.failed(Kind.UNEXPECTED, api + " sent an answer that is not a change"));
     }
 
-    /** The request of a change, for dry runs. */
-    String preview(NameChange change) {
-        return "POST " + path() + "/changes " + NameChange.body(List.of(change));
-    }
-
     /** How many record sets the zone holds, and how many the project allows; empty when that cannot be read. */
     Optional<ZoneUsage> usage(long usualLimit, Duration timeout) {
         CallContext context = CallContext.ordinary(timeout);

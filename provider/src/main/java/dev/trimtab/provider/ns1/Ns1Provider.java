@@ -153,13 +153,6 @@ public final class Ns1Provider extends ServiceAdapter {
         return Ns1Record.readAll(raw).stream().map(Ns1Record::type).toList();
     }
 
-    @Override
-    protected List<String> requests(RecordSet expressed, Snapshot current) {
-        return steps(expressed, current).stream()
-                .map(step -> call(expressed.name(), step).toString())
-                .toList();
-    }
-
     private List<Step> steps(RecordSet wanted, Snapshot from) {
         List<Ns1Record> held = Ns1Record.readAll(from.raw());
         return steps(records.of(wanted, held), held);

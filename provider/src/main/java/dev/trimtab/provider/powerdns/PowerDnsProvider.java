@@ -144,11 +144,6 @@ public final class PowerDnsProvider extends ServiceAdapter {
         return PowerDnsRecordSet.types(foreign);
     }
 
-    @Override
-    protected List<String> requests(RecordSet expressed, Snapshot current) {
-        return List.of("PATCH " + path + " " + body(expressed, current));
-    }
-
     private String body(RecordSet wanted, Snapshot held) {
         SteeredName name = wanted.name();
         long ttl = wanted.ttl().toSeconds();

@@ -174,11 +174,6 @@ public final class Rfc2136Provider extends ServiceAdapter {
                         expressed.name(), List.of(), typeNames(held.at(held.name())), typeNames(records(expressed)));
     }
 
-    @Override
-    protected List<String> requests(RecordSet expressed, Snapshot current) {
-        return List.of(update(expressed, HeldRecords.of(current)).toString());
-    }
-
     private static List<String> typeNames(List<Record> records) {
         return records.stream().map(record -> Type.string(record.getType())).toList();
     }

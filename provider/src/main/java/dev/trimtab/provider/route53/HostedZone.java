@@ -157,11 +157,6 @@ final class HostedZone {
                                 Kind.UNEXPECTED, zone + ": the service sent an unexpected answer, " + answer.name()));
     }
 
-    /** The text of a batch's request, for previews. */
-    String request(Route53Batch batch) {
-        return "POST " + changes() + " " + batch.body();
-    }
-
     /**
      * The service's status of an accepted change, or {@link #NO_SUCH_CHANGE} when it does not know the change; empty when
      * the status cannot be read.

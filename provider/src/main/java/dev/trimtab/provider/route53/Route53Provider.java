@@ -231,12 +231,6 @@ public final class Route53Provider extends ServiceAdapter {
                         + ": delete that policy record first; otherwise it remains active and is billed");
     }
 
-    /** One batch, which the service applies completely or not at all, replaces ours or the foreign records. */
-    @Override
-    protected List<String> requests(RecordSet expressed, Snapshot current) {
-        return List.of(writer.preview(steps(expressed, current)));
-    }
-
     private static List<String> types(List<ZoneRecord> records) {
         return records.stream().map(ZoneRecord::type).distinct().toList();
     }

@@ -68,11 +68,6 @@ final class Route53ZoneWriter extends ZoneWriter<Route53ZoneMark, Route53ZoneWri
                 .toList();
     }
 
-    /** The request for this name alone, for dry runs. */
-    String preview(List<Step> steps) {
-        return zone.request(Route53Batch.of(zone.zone(), mark(), next(mark()), List.of(steps)));
-    }
-
     private Route53ZoneMark next(Optional<Route53ZoneMark> mark) {
         return mark.orElse(new Route53ZoneMark(0)).next(clock.millis());
     }

@@ -144,8 +144,10 @@ class CloudflareFaultsTest extends CloudflareTestCase<CloudflareProvider> {
     void a_zone_without_a_configured_id_is_found_by_its_name() {
         try (CloudflareProvider named = open("zoneId", "")) {
             Change change = planned(named, set(NAME, 1, 10_000));
-            assertThat(change.requests().toString()).contains("POST /zones/" + FakeCloudflare.ZONE_ID);
             assertThat(named.apply(change, LONG)).isEqualTo(new WriteResult.Accepted());
+            assertThat(service.calls())
+                    .anySatisfy(
+                            call -> assertThat(call.toString()).contains("POST", "/zones/" + FakeCloudflare.ZONE_ID));
         }
         assertThat(read(provider, NAME).holds(set(NAME, 1, 10_000))).isTrue();
         assertThat(service.calls().stream()
@@ -183,7 +185,7 @@ class CloudflareFaultsTest extends CloudflareTestCase<CloudflareProvider> {
             other.records().put("www.other.example", "A", "192.0.2.1");
             try (CloudflareProvider elsewhere = CloudflareAdapters.plain(environment(), other.endpoint(), token)) {
                 assertThat(elsewhere.read(NAME, LONG).toString()).contains("WRONG_ZONE", "www.other.example");
-                assertThat(elsewhere.apply(new Change(set(NAME, 1, 10_000), Snapshot.absent(NAME), List.of()), LONG))
+                assertThat(elsewhere.apply(new Change(set(NAME, 1, 10_000), Snapshot.absent(NAME)), LONG))
                         .isInstanceOf(WriteResult.Rejected.class);
             }
             assertThat(other.writeCalls()).isEmpty();

@@ -304,6 +304,6 @@ class PowerDnsFaultsTest {
                 Duration.ofSeconds(30),
                 List.of(answer),
                 new OwnershipMark("00000000000000aa", new Generation(1, 1)));
-        return new Change(set, Snapshot.absent(NAME), List.of());
+        return new Change(set, Snapshot.absent(NAME));
     }
 }

@@ -95,7 +95,7 @@ abstract class Rfc2136FaultsContract extends Rfc2136TestCase {
         assertThat(provider().plan(wanted, read(top))).isInstanceOf(Proposal.Refused.class);
 
         // Bypasses plan(), which refuses this: servers answer NOERROR to a CNAME beside SOA and NS, but ignore it.
-        assertThat(provider().apply(new Change(wanted, Snapshot.absent(top), List.of()), TIMEOUT))
+        assertThat(provider().apply(new Change(wanted, Snapshot.absent(top)), TIMEOUT))
                 .isEqualTo(new WriteResult.Accepted());
 
         Snapshot held = read(top);

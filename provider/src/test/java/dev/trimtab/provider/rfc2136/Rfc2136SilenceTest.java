@@ -103,6 +103,6 @@ class Rfc2136SilenceTest {
                 Duration.ofSeconds(30),
                 List.of(answer),
                 new OwnershipMark("00000000000000aa", new Generation(1, 1)));
-        return new Change(set, Snapshot.absent(NAME), List.of());
+        return new Change(set, Snapshot.absent(NAME));
     }
 }

@@ -244,7 +244,7 @@ class Route53FaultsTest extends Route53TestCase {
         String before = service.zone().look(owner);
 
         ReadResult reading = provider.read(NAME, LONG);
-        WriteResult writing = provider.apply(new Change(set(NAME, 1, 10_000), Snapshot.absent(NAME), List.of()), LONG);
+        WriteResult writing = provider.apply(new Change(set(NAME, 1, 10_000), Snapshot.absent(NAME)), LONG);
 
         assertThat(reading.toString()).contains("NOT_UNDERSTOOD", owner, "remove it");
         assertThat(writing.toString()).contains("Rejected", owner, "remove it");

@@ -120,9 +120,7 @@ public final class SimProvider implements DnsProvider {
             return refusal.get();
         }
         RecordSet expressed = capabilities.expressed(wanted, current);
-        return current.holds(expressed)
-                ? new Proposal.Nothing()
-                : new Proposal.Write(new Change(expressed, current, List.of("hold " + expressed)));
+        return current.holds(expressed) ? new Proposal.Nothing() : new Proposal.Write(new Change(expressed, current));
     }
 
     /** Sets the initial records, as far as the provider supports them. */
