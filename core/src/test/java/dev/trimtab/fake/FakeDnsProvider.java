@@ -115,6 +115,7 @@ public final class FakeDnsProvider implements DnsProvider {
     }
 
     private volatile String obstacle = "";
+    private Runnable duringRead = () -> {};
 
     public FakeDnsProvider(ProviderId id, Capabilities capabilities) {
         this.id = id;
@@ -129,6 +130,11 @@ public final class FakeDnsProvider implements DnsProvider {
 
     public synchronized void condition(Condition now) {
         condition = now;
+    }
+
+    /** The next read of records hangs until this has run. */
+    public synchronized void duringNextRead(Runnable meanwhile) {
+        duringRead = meanwhile;
     }
 
     /** Refuses all writes of this name from now on; an empty reason accepts them again. */
@@ -230,6 +236,9 @@ public final class FakeDnsProvider implements DnsProvider {
 
     @Override
     public synchronized ReadResult read(SteeredName name, Priority priority, Duration timeout) {
+        Runnable meanwhile = duringRead;
+        duringRead = () -> {};
+        meanwhile.run();
         calls++;
         return switch (condition) {
             case WELL, NOT_SERVED, READ_ONLY, NO_TEST_WRITE, BUSY -> new ReadResult.Read(snapshot(name));

@@ -90,15 +90,15 @@ public final class ControlLoop {
         TestWrites testWrites = new TestWrites(ports, writeTimeout);
         this.synchronizer = new Synchronizer(ports, testWrites, owner, writeTimeout);
         this.inputs = new InputReader(ports, synchronizer, testWrites);
-        this.states = new NameStates(ports, (name, plan) -> PlanTakeover.delivered(records(name), plan));
+        this.states = new NameStates(ports, (name, plan) -> PlanTakeover.delivered(stopWrites(name), plan));
         this.gateControl = new OriginGateControl(ports, states);
         this.propagation = new PropagationTracker(ports.events());
     }
 
-    /** What the configured providers of a name hold. */
-    private ProviderRecords records(SteeredName name) {
+    /** What the configured providers of a name hold, before its plan is given up. */
+    private ProviderRecords stopWrites(SteeredName name) {
         NameSpec configured = spec.names().get(name);
-        return configured == null ? ProviderRecords.NONE : synchronizer.records(name, configured.providers());
+        return configured == null ? ProviderRecords.NONE : synchronizer.stopWrites(name, configured.providers());
     }
 
     /**
@@ -267,8 +267,9 @@ public final class ControlLoop {
     private void decide(Planned planned, RoundInput input) {
         NameSpec name = planned.name();
         try {
-            Reconciler.Candidate candidate = planned.candidate().get();
-            Reconciler.Result result = planned.result().orElseGet(() -> Reconciler.admit(candidate));
+            Planned current = withStoppedWrites(planned);
+            Reconciler.Candidate candidate = current.candidate().get();
+            Reconciler.Result result = current.result().orElseGet(() -> Reconciler.admit(candidate));
             keep(name.name(), result, input);
             List<DnsProvider> providers = input.providersOf(name);
             result.desired().ifPresent(desired -> synchronizer.want(desired, providers, input.now()));
@@ -277,6 +278,24 @@ public final class ControlLoop {
         } catch (RuntimeException bug) {
             failed(name.name(), bug, input.now());
         }
+    }
+
+    /** A plan is withdrawn because no provider has it. If a sync has changed that meanwhile, the name is planned again. */
+    private Planned withStoppedWrites(Planned planned) {
+        Reconciler.Candidate candidate = planned.candidate().get();
+        SteeredName name = planned.name().name();
+        NameState known = states.get(name);
+        if (candidate.state().memory().generation().equals(known.memory().generation())) {
+            return planned;
+        }
+        StepInput step = candidate.input();
+        ProviderRecords records =
+                synchronizer.stopWrites(name, step.records().statuses().keySet());
+        if (records.equals(step.records())) {
+            return planned;
+        }
+        Reconciler.Candidate again = Reconciler.propose(known, step.with(records));
+        return new Planned(planned.name(), () -> again, Optional.empty());
     }
 
     /** Remembers the result of a step, and reports its events. */

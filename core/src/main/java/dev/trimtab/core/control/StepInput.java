@@ -53,6 +53,11 @@ public record StepInput(
         }
     }
 
+    StepInput with(ProviderRecords newer) {
+        return new StepInput(
+                spec, name, regions, division, health, interventions, gates, context, newer, approved, fence, now);
+    }
+
     /** By region and CDN. */
     SortedMap<RegionId, SortedMap<CdnId, Verdict>> verdicts() {
         return health.verdicts();

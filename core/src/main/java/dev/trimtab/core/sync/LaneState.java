@@ -2,6 +2,7 @@ package dev.trimtab.core.sync;
 
 import dev.trimtab.core.name.ClockSkewGuard;
 import dev.trimtab.core.name.ProviderId;
+import dev.trimtab.core.plan.Plan;
 import dev.trimtab.core.records.Generation;
 import dev.trimtab.core.records.Snapshot;
 import dev.trimtab.core.verify.Verification;
@@ -45,10 +46,12 @@ final class LaneState {
     private Instant watchedUntil = Instant.EPOCH;
 
     volatile Instant lastSyncAt = Instant.EPOCH;
-    /** The plan of the newest round. A sync for another one does not begin. */
-    volatile Generation wanted = Generation.NONE;
+    /** The shares that may be written, as of the newest round; empty when none may. */
+    private Optional<Plan> allowed = Optional.empty();
 
-    /** Whether a sync is under way that may write. */
+    /** Whether a sync is under way. */
+    volatile boolean running;
+    /** Whether that sync has begun to write. */
     volatile boolean writing;
 
     /** The newest plan that a sync has tried to write. */
@@ -95,6 +98,21 @@ final class LaneState {
 
     synchronized void update(UnaryOperator<SyncStatus> change) {
         status = change.apply(status);
+    }
+
+    synchronized void allow(DesiredRecords desired) {
+        allowed = desired.mayWrite() ? Optional.of(desired.publication().plan()) : Optional.empty();
+    }
+
+    /** No write begins until the next {@link #allow}. One that has begun is noted in {@link #writing}. */
+    synchronized void stopWrites() {
+        allowed = Optional.empty();
+    }
+
+    /** Whether a write may begin: the control loop still wants these shares, whatever it has decided since the sync began. */
+    synchronized boolean beginWrite(DesiredRecords desired) {
+        writing = allowed.filter(desired.publication().plan()::sameSharesAs).isPresent();
+        return writing;
     }
 
     /** Notes the result of a sync. */

@@ -17,7 +17,7 @@ import java.util.TreeMap;
  * @param newer the newest records of ours that were newer than our plan when they were read: from an earlier leader, or
  *     from another installation with our owner name
  * @param ofEarlierTerm whether the plan must be written but has the generation of an earlier term
- * @param writing whether a sync is under way that may write. The statuses do not contain its result yet
+ * @param writing whether a write is under way. The statuses do not contain its result yet
  * @param drift how present changes by other writers are handled
  */
 public record ProviderRecords(

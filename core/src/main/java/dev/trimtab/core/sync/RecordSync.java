@@ -94,7 +94,13 @@ final class RecordSync {
                         state.drift(before -> before.found(note, decision.now()));
                         noted = true;
                     }
-                    case Next.Write write -> write(write.change(), write.priority(), decision);
+                    case Next.Write write -> {
+                        if (!state.beginWrite(desired)) {
+                            // Nothing has failed, so the next sync may start at once.
+                            return new Next.Wait(status.outOfSync(status.trouble(), decision.now()), List.of());
+                        }
+                        write(write.change(), write.priority(), decision);
+                    }
                     case Next.End end -> {
                         return end;
                     }

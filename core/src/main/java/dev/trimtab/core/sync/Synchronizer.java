@@ -94,6 +94,12 @@ public final class Synchronizer {
     public void configure(Spec spec) {
         ports.lanes().withdrawAll();
         verifier.configure();
+        states.forEach((lane, state) -> {
+            NameSpec name = spec.names().get(lane.name());
+            if (name == null || !name.providers().contains(lane.provider())) {
+                state.stopWrites();
+            }
+        });
         states.keySet().removeIf(lane -> !spec.names().containsKey(lane.name()));
     }
 
@@ -121,6 +127,15 @@ public final class Synchronizer {
             state.drift().decided().ifPresent(decided -> drift.put(id, decided));
         }
         return new ProviderRecords(ImmutableMaps.sorted(statuses), newer, ofEarlierTerm, writing, drift);
+    }
+
+    /**
+     * Lets no write of a name begin until the next {@link #want}, and returns what its providers hold then. Only this shows
+     * that a plan has reached none of them and never will.
+     */
+    public ProviderRecords stopWrites(SteeredName name, Collection<ProviderId> providers) {
+        providers.forEach(id -> state(id, name).stopWrites());
+        return records(name, providers);
     }
 
     private static Optional<Snapshot> newest(Optional<Snapshot> one, Optional<Snapshot> other) {
@@ -161,8 +176,7 @@ public final class Synchronizer {
 
     private void want(DesiredRecords desired, DnsProvider provider, Instant now) {
         LaneState state = state(provider.id(), desired.name().name());
-        Generation plan = desired.publication().generation();
-        state.wanted = plan;
+        state.allow(desired);
         if (desired.released()) {
             // Once the name is resumed, the plan replaces what was left or edited until then.
             state.drift(DriftHistory::released);
@@ -178,14 +192,15 @@ public final class Synchronizer {
                 due(state, desired, behind, now).filter(urgency -> !throttled(provider.id(), state, now));
         if (due.isPresent()) {
             ports.lanes().offer(provider.id(), desired.name().name(), due.get(), () -> inUse(provider), () -> {
-                state.writing = desired.mayWrite();
+                state.running = true;
                 try {
-                    // After another sync or another plan, the next round decides whether this one is still due.
-                    if (state.syncs() == syncs && state.wanted.equals(plan)) {
+                    // After another sync, the next round decides whether this one is still due.
+                    if (state.syncs() == syncs) {
                         run(state, desired, provider);
                     }
                 } finally {
                     state.writing = false;
+                    state.running = false;
                 }
             });
             return;
@@ -329,7 +344,8 @@ public final class Synchronizer {
     }
 
     /**
-     * When the providers of a name must be read next. Now if a provider does not hold the plan or a write is running.
+     * When the providers of a name must be read next. Now if a provider can take the plan but does not hold it,
+     * or a write is running.
      *
      * @param publication the published plan; empty before the first one
      */
@@ -342,14 +358,29 @@ public final class Synchronizer {
             // has ended.
             SyncStatus status = state.status();
             if (publication.isPresent() && status.inSync() && holds(status, name, publication.get(), provider)) {
-                next = earlier(next, state.nextReadAt.orElse(now));
                 next = earlier(next, verifier.nextCheckAt(state, now));
-                next = earlier(next, state.nextEarlyRead().orElse(Instant.MAX));
+            } else if (publication.isPresent() && refuses(state, publication.get())) {
+                next = earlier(next, state.status().retryAt());
             } else {
                 next = earlier(next, now);
             }
+            next = earlier(next, state.nextReadAt.orElse(now));
+            next = earlier(next, state.nextEarlyRead().orElse(Instant.MAX));
         }
         return next;
+    }
+
+    /**
+     * Whether the last sync has found records that the plan cannot replace, such as foreign ones or those of another type.
+     * This can last for days, and only a read can end it.
+     */
+    private static boolean refuses(LaneState state, Publication plan) {
+        // Before the status: a sync that ends in between has left its result there.
+        boolean tried = state.attempted.equals(plan.generation()) && !state.running;
+        SyncStatus status = state.status();
+        return tried
+                && status.state() == SyncStatus.State.BLOCKED
+                && status.held().isEmpty();
     }
 
     private static Instant earlier(Instant a, Instant b) {

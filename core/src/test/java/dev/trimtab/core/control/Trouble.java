@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 
 /** Failures besides those of providers: slow gates, and ports that fail in the middle of a round. */
 public final class Trouble implements WriteLanes {
@@ -21,6 +22,8 @@ public final class Trouble implements WriteLanes {
     public boolean gateIsSlow;
     /** Writes and reads of providers wait, too. */
     public boolean providerIsSlow;
+    /** Providers that are never slow. */
+    final Set<ProviderId> quick = new TreeSet<>();
     /** An event of this type is refused once. */
     public Optional<Event.Type> failsOn = Optional.empty();
 
@@ -32,7 +35,7 @@ public final class Trouble implements WriteLanes {
     @Override
     public boolean start(ProviderId provider, SteeredName name, Urgency urgency, Runnable write) {
         urgencies.add(urgency);
-        return run(providerIsSlow, write);
+        return run(providerIsSlow && !quick.contains(provider), write);
     }
 
     @Override

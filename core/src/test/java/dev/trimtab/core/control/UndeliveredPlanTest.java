@@ -15,12 +15,14 @@ import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.ProviderId;
 import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.name.Shares;
+import dev.trimtab.core.name.SteeredName;
 import dev.trimtab.core.observe.LoadSignals;
 import dev.trimtab.core.plan.Move;
 import dev.trimtab.core.records.Generation;
 import dev.trimtab.core.spec.Automation;
 import dev.trimtab.core.spec.CdnKind;
 import dev.trimtab.core.spec.FailureClass;
+import dev.trimtab.core.spec.NameSpec;
 import dev.trimtab.fake.FakeDnsProvider;
 import dev.trimtab.fake.FakeDnsProvider.Condition;
 import dev.trimtab.fake.FakeDnsProvider.Fault;
@@ -30,6 +32,7 @@ import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
@@ -37,6 +40,7 @@ import org.junit.jupiter.api.Test;
 
 /** A plan that the provider has refused is tried again while its reason lasts. */
 class UndeliveredPlanTest {
+    private static final SteeredName API = SteeredName.of("api.steer.example.com");
     private static final CdnId SORRY = new CdnId("sorry");
     private static final CdnId C = new CdnId("edge-c");
     private static final List<CdnId> PROBED = List.of(A, B, ORIGIN);
@@ -419,6 +423,167 @@ class UndeliveredPlanTest {
     }
 
     @Test
+    void a_retry_does_not_write_a_drain_that_has_ended_during_its_read() {
+        drainA();
+        Runnable retry = nextRetry();
+        world.provider.duringNextRead(() -> {
+            world.interventions().end("d1", world.now);
+            world.run(Duration.ofSeconds(1));
+        });
+
+        finish(retry);
+
+        assertThat(sharesOfA()).containsOnly(5_000);
+    }
+
+    @Test
+    void rounds_during_its_read_do_not_stop_the_retry_of_a_failover() {
+        world.fail(A, FailureClass.STATUS);
+        Runnable retry = nextRetry();
+        world.provider.duringNextRead(() -> world.run(Duration.ofSeconds(1)));
+
+        retry.run();
+
+        assertThat(sharesOfA()).containsExactly(5_000, 0);
+    }
+
+    @Test
+    void a_provider_does_not_write_an_outdated_failover_while_the_read_of_another_hangs() {
+        FakeDnsProvider hanging = new FakeDnsProvider(World.DNS, FakeDnsProvider.EXACT);
+        FakeDnsProvider other = new FakeDnsProvider(new ProviderId("other"), FakeDnsProvider.EXACT);
+        World two = new World(
+                new TreeMap<>(Map.of(hanging.id(), hanging, other.id(), other)), (server, name, type, timeout) -> {
+                    throw new IllegalStateException("the fakes have no servers");
+                });
+        two.run(Duration.ofSeconds(10));
+        hanging.refuse(WWW, "busy");
+        other.refuse(WWW, "busy");
+        two.fail(A, FailureClass.STATUS);
+        two.run(Duration.ofSeconds(5));
+        two.trouble.quick.add(other.id());
+        two.trouble.providerIsSlow = true;
+        two.run(Duration.ofSeconds(5));
+        hanging.duringNextRead(() -> {
+            two.repair(A);
+            two.run(Duration.ofSeconds(5));
+            other.refuse(WWW, "");
+            two.run(Duration.ofSeconds(20));
+        });
+
+        two.trouble.waiting.getFirst().run();
+
+        assertThat(other.applied()).extracting(set -> set.shares().of(A)).containsExactly(5_000, 5_000);
+    }
+
+    @Test
+    void a_step_of_a_return_is_not_written_when_its_cdn_was_drained_during_the_read() {
+        world.fail(A, FailureClass.STATUS);
+        world.run(Duration.ofSeconds(5));
+        world.repair(A);
+        world.trouble.providerIsSlow = true;
+        for (int second = 0; second < 20 && world.trouble.waiting.isEmpty(); second++) {
+            world.run(Duration.ofSeconds(1));
+        }
+        assertThat(accepted().of(A)).isPositive();
+        world.provider.duringNextRead(() -> {
+            drainA();
+            world.run(Duration.ofSeconds(1));
+        });
+
+        finish(world.trouble.waiting.getFirst());
+
+        assertThat(sharesOfA().stream().skip(1)).containsOnly(0);
+    }
+
+    @Test
+    void a_retry_writes_nothing_when_the_mode_has_become_observe_during_its_read() {
+        world.fail(A, FailureClass.STATUS);
+        Runnable retry = nextRetry();
+        world.provider.duringNextRead(() -> {
+            configure(name -> name.automation(Automation.OBSERVE));
+            world.run(Duration.ofSeconds(1));
+        });
+
+        finish(retry);
+
+        assertThat(sharesOfA()).containsExactly(5_000);
+    }
+
+    @Test
+    void a_retry_writes_nothing_when_its_name_was_removed_during_its_read() {
+        world.fail(A, FailureClass.STATUS);
+        Runnable retry = nextRetry();
+        world.provider.duringNextRead(() -> {
+            world.configure(new TreeMap<>());
+            world.run(Duration.ofSeconds(1));
+        });
+
+        finish(retry);
+
+        assertThat(sharesOfA()).containsExactly(5_000);
+    }
+
+    @Test
+    void a_retry_that_begins_in_the_round_of_the_withdrawal_writes_nothing() {
+        drainA();
+
+        drainEndsAndTheFirstDecisionStarts(nextRetry());
+
+        assertThat(sharesOfA()).containsOnly(5_000);
+    }
+
+    @Test
+    void a_drain_that_is_written_while_the_loop_plans_is_not_withdrawn() {
+        // The loop plans for both names. Then it decides for this one, and last for WWW.
+        NameSpec first = Specs.from(world.view().spec()).name(API).build();
+        world.configure(new TreeMap<>(Map.of(API, first, WWW, world.view().spec())));
+        world.run(Duration.ofSeconds(10));
+        drainA();
+
+        drainEndsAndTheFirstDecisionStarts(parkedRetry());
+
+        assertThat(sharesOfA()).as("users return in steps").startsWith(5_000, 0, 100);
+    }
+
+    private void drainEndsAndTheFirstDecisionStarts(Runnable retry) {
+        Runnable once = () -> {
+            if (world.trouble.providerIsSlow) {
+                world.trouble.providerIsSlow = false;
+                retry.run();
+            }
+        };
+        world.trouble.after(Event.Type.DECISION_MADE, once);
+        world.trouble.after(Event.Type.DECISION_RECORDED, once);
+        world.interventions().end("d1", world.now);
+        world.run(Duration.ofMinutes(1));
+    }
+
+    private void drainA() {
+        world.interventions().put(new Intervention.Drain("d1", A, new TreeSet<>(), new TreeSet<>(), claim()));
+    }
+
+    @Test
+    void a_failover_that_the_provider_cannot_hold_is_not_processed_in_every_round() {
+        world.provider.obstruct("the type has changed");
+        world.fail(A, FailureClass.STATUS);
+        world.run(Duration.ofSeconds(40));
+        Set<Instant> processed = new TreeSet<>();
+        world.running((loop, interventions, events) -> at -> {
+            loop.runOnce(at, List.of());
+            processed.add(world.view().decision().at());
+        });
+
+        world.run(Duration.ofSeconds(60));
+
+        assertThat(processed.size()).as("of 240 rounds").isLessThan(80);
+        assertThat(world.view().publication().orElseThrow().generation().sequence())
+                .isEqualTo(2);
+        world.provider.obstruct("");
+        world.run(Duration.ofSeconds(31));
+        assertThat(world.published().of(A)).isZero();
+    }
+
+    @Test
     void a_refused_rebalancing_is_not_written_when_the_reports_no_longer_cover_its_cdn() {
         world.provider.condition(Condition.READ_ONLY);
         configure(name -> name.targets(List.of()).target(A, 80).target(B, 20).target(ORIGIN, 0));
@@ -591,6 +756,10 @@ class UndeliveredPlanTest {
     /** The provider refuses writes for a while. The next retry has its lane, but waits for the test. */
     private Runnable nextRetry() {
         configure(UnaryOperator.identity());
+        return parkedRetry();
+    }
+
+    private Runnable parkedRetry() {
         world.provider.refuse(WWW, "busy");
         world.run(Duration.ofSeconds(5));
         world.provider.refuse(WWW, "");
@@ -633,7 +802,10 @@ class UndeliveredPlanTest {
     }
 
     private List<Integer> sharesOfA() {
-        return world.provider.applied().stream().map(set -> set.shares().of(A)).toList();
+        return world.provider.applied().stream()
+                .filter(set -> set.name().equals(WWW))
+                .map(set -> set.shares().of(A))
+                .toList();
     }
 
     private void withThirdEdge() {
