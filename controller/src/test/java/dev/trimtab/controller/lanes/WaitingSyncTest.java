@@ -20,6 +20,7 @@ import dev.trimtab.core.name.SteeredName;
 import dev.trimtab.core.observe.LoadSignals;
 import dev.trimtab.core.plan.Move;
 import dev.trimtab.core.plan.Plan;
+import dev.trimtab.core.plan.TargetStates;
 import dev.trimtab.core.port.BypassGate;
 import dev.trimtab.core.port.DnsProvider;
 import dev.trimtab.core.port.LoopPorts;
@@ -248,6 +249,7 @@ class WaitingSyncTest {
         DesiredRecords desired = new DesiredRecords(
                 SPEC.names().firstEntry().getValue(),
                 new Publication(plan, new Generation(5, sequence), move, START),
+                TargetStates.NONE,
                 Generation.NONE,
                 DesiredRecords.Access.WRITE,
                 move == Move.OPERATOR,

@@ -309,6 +309,7 @@ public final class Reconciler {
         return new DesiredRecords(
                 input.name(),
                 publication,
+                state.memory().targetStates(),
                 state.inherited(),
                 access(input, byOperator),
                 byOperator,

@@ -12,14 +12,18 @@ import dev.trimtab.core.spec.TargetSpec;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -190,6 +194,29 @@ public record Snapshot(
             reasons.put(held.getKey(), List.of("taken from the records at the provider"));
         }
         return Optional.of(new Plan(spec.name(), shares, reasons));
+    }
+
+    /**
+     * The name before the address of one target was changed: one answer belongs to no target, and one target that had users
+     * has no answer. Unchanged in every other case, because records do not say which CDN an answer belongs to.
+     */
+    public NameSpec withEarlierAddress(NameSpec spec, Predicate<TargetSpec> hadUsers) {
+        Set<Answer> unknown = byRegion().values().stream()
+                .flatMap(List::stream)
+                .map(HeldAnswer::answer)
+                .collect(Collectors.toCollection(HashSet::new));
+        List<TargetSpec> missing = spec.targets().stream()
+                .filter(target -> !unknown.contains(target.answer()) && hadUsers.test(target))
+                .toList();
+        spec.targets().forEach(target -> unknown.remove(target.answer()));
+        if (unknown.size() != 1 || missing.size() != 1) {
+            return spec;
+        }
+        Answer earlier = unknown.iterator().next();
+        return spec.with(spec.targets().stream()
+                .map(target ->
+                        missing.contains(target) ? new TargetSpec(target.cdn(), earlier, target.weights(), "") : target)
+                .toList());
     }
 
     /**

@@ -6,9 +6,12 @@ import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.ProviderId;
 import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.plan.Move;
+import dev.trimtab.core.plan.TargetState;
+import dev.trimtab.core.plan.TargetStates;
 import dev.trimtab.core.records.DriftDecision;
 import dev.trimtab.core.records.Generation;
 import dev.trimtab.core.records.Publication;
+import dev.trimtab.core.records.Snapshot;
 import dev.trimtab.core.spec.NameSpec;
 import dev.trimtab.core.spec.PublishSpec;
 import dev.trimtab.core.spec.TargetSpec;
@@ -20,6 +23,7 @@ import java.util.SortedMap;
  * The records that a name should have at its providers, and what the checks before a write need to know.
  *
  * @param publication the plan
+ * @param targetStates what is remembered of each CDN, after the plan
  * @param inherited the newest generation of an earlier leader that the plan is based on
  * @param access whether the providers may be written
  * @param byOperator whether the plan follows an operator's drain or pin, which needs no quorum
@@ -33,6 +37,7 @@ import java.util.SortedMap;
 public record DesiredRecords(
         NameSpec name,
         Publication publication,
+        TargetStates targetStates,
         Generation inherited,
         Access access,
         boolean byOperator,
@@ -65,6 +70,7 @@ public record DesiredRecords(
                 ? new DesiredRecords(
                         name,
                         publication,
+                        targetStates,
                         inherited,
                         Access.READ_ONLY,
                         byOperator,
@@ -93,6 +99,32 @@ public record DesiredRecords(
                 .findFirst()
                 .map(cdn -> "records stay unchanged: " + cdn + " is no longer a target, and the new targets have no"
                         + " verdict yet");
+    }
+
+    /**
+     * The name with the targets that it had in an older plan. An unknown answer counts as an earlier address only if no CDN
+     * was removed: otherwise a CDN that replaces another would get all its users at once.
+     */
+    NameSpec nameAsIn(Snapshot older) {
+        boolean noneRemoved = targetStates.byRegionAndCdn().keySet().stream()
+                .allMatch(key -> name.target(key.cdn()).isPresent());
+        return older.withRemovedTargets(noneRemoved ? older.withEarlierAddress(name, this::hadUsers) : name);
+    }
+
+    /** Whether a target had users by its weight before this plan. */
+    private boolean hadUsers(TargetSpec target) {
+        return publication.plan().shares().keySet().stream()
+                .filter(region -> target.weight(region) > 0)
+                .anyMatch(
+                        region -> switch (targetStates.of(region, target.cdn()).state()) {
+                            case TargetState.In in -> true;
+                            case TargetState.Out out -> !out.since().isBefore(publication.at());
+                            case TargetState.Eased eased ->
+                                eased.capBp() > 0 || !eased.steppedAt().isBefore(publication.at());
+                            case TargetState.Returning returning ->
+                                returning.since().isBefore(publication.at());
+                            case TargetState.Drained drained -> publication.move() == Move.OPERATOR;
+                        });
     }
 
     /**

@@ -209,7 +209,7 @@ record SyncDecision(
         boolean unseen = older.compareTo(before.generation()) > 0 && !older.equals(plan().generation());
         // A first attempt on top of the previous leader's last plan has not waited.
         boolean waited = !older.equals(desired.inherited()) || before.attempts() > 0;
-        NameSpec name = held.withRemovedTargets(desired.name());
+        NameSpec name = desired.nameAsIn(held);
         return held.plan(name)
                 .filter(shares -> unseen && waited)
                 .map(shares -> new Publication(shares, older, Move.FIRST, now).recordSet(name, owner))

@@ -17,6 +17,7 @@ import dev.trimtab.core.name.Shares;
 import dev.trimtab.core.observe.LoadSignals;
 import dev.trimtab.core.plan.Move;
 import dev.trimtab.core.plan.Plan;
+import dev.trimtab.core.plan.TargetStates;
 import dev.trimtab.core.port.BypassGate;
 import dev.trimtab.core.port.DnsProvider;
 import dev.trimtab.core.port.LoopPorts;
@@ -249,6 +250,7 @@ class ProviderAcceptanceTest {
         DesiredRecords desired = new DesiredRecords(
                 NAME,
                 plan,
+                TargetStates.NONE,
                 new Generation(99, 0),
                 DesiredRecords.Access.WRITE,
                 byOperator,

@@ -12,6 +12,7 @@ import dev.trimtab.core.event.Event;
 import dev.trimtab.core.health.Verdict;
 import dev.trimtab.core.intervention.Intervention;
 import dev.trimtab.core.name.CdnId;
+import dev.trimtab.core.name.HostName;
 import dev.trimtab.core.name.ProviderId;
 import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.name.Shares;
@@ -19,10 +20,12 @@ import dev.trimtab.core.name.SteeredName;
 import dev.trimtab.core.observe.LoadSignals;
 import dev.trimtab.core.plan.Move;
 import dev.trimtab.core.records.Generation;
+import dev.trimtab.core.spec.Answer;
 import dev.trimtab.core.spec.Automation;
 import dev.trimtab.core.spec.CdnKind;
 import dev.trimtab.core.spec.FailureClass;
 import dev.trimtab.core.spec.NameSpec;
+import dev.trimtab.core.spec.TargetSpec;
 import dev.trimtab.fake.FakeDnsProvider;
 import dev.trimtab.fake.FakeDnsProvider.Condition;
 import dev.trimtab.fake.FakeDnsProvider.Fault;
@@ -560,6 +563,77 @@ class UndeliveredPlanTest {
 
     private void drainA() {
         world.interventions().put(new Intervention.Drain("d1", A, new TreeSet<>(), new TreeSet<>(), claim()));
+    }
+
+    @Test
+    void after_a_restart_a_cdn_with_a_new_address_keeps_its_users() {
+        withThirdEdge();
+        world.provider.condition(Condition.READ_ONLY);
+        world.fail(A, FailureClass.STATUS);
+        world.run(Duration.ofSeconds(5));
+        world.repair(A);
+
+        newAddress(B);
+        world.restart();
+        refusesWrites();
+
+        assertThat(world.published().bp()).isEqualTo(Map.of(A, 2_500, B, 2_500, C, 5_000));
+    }
+
+    @Test
+    void after_a_restart_users_leave_a_failing_cdn_with_a_new_address_although_returns_are_frozen() {
+        refusedFailover();
+        world.interventions()
+                .put(new Intervention.Freeze("f1", Optional.empty(), Intervention.Freeze.Scope.RETURNS, claim()));
+
+        newAddress(A);
+        world.restart();
+        refusesWrites();
+
+        assertThat(world.published().of(A)).isZero();
+    }
+
+    @Test
+    void after_a_restart_a_cdn_in_its_hold_down_does_not_inherit_the_users_of_a_removed_one() {
+        withThirdEdge();
+        world.fail(A, FailureClass.STATUS);
+        world.run(Duration.ofSeconds(5));
+        world.repair(A);
+        world.provider.condition(Condition.READ_ONLY);
+        configure(UnaryOperator.identity());
+        world.run(Duration.ofSeconds(5));
+        assertThat(accepted().of(C)).isZero();
+
+        world.restart();
+        refusesWrites();
+
+        assertThat(world.published().of(B)).isEqualTo(Shares.WHOLE);
+    }
+
+    @Test
+    void after_a_restart_a_new_cdn_does_not_inherit_the_users_of_a_removed_one() {
+        CdnId added = new CdnId("edge-d");
+        withThirdEdge();
+        world.provider.condition(Condition.READ_ONLY);
+        world.with(Specs.edge(added)).repair(added);
+        configure(name -> name.target(added, 1));
+        world.run(Duration.ofSeconds(5));
+        assertThat(accepted().of(C)).isZero();
+
+        world.restart();
+        refusesWrites();
+
+        assertThat(world.published().of(C)).isZero();
+        assertThat(world.provider.applied())
+                .allSatisfy(set -> assertThat(set.shares().of(added)).isLessThanOrEqualTo(100));
+    }
+
+    private void newAddress(CdnId cdn) {
+        Answer other = new Answer.Cname(new HostName(cdn + ".example.org"));
+        List<TargetSpec> targets = world.view().spec().targets().stream()
+                .map(old -> old.cdn().equals(cdn) ? new TargetSpec(cdn, other, old.weights(), "") : old)
+                .toList();
+        configure(name -> name.targets(targets));
     }
 
     @Test

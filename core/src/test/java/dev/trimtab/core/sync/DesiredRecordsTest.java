@@ -10,6 +10,7 @@ import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.name.Shares;
 import dev.trimtab.core.plan.Move;
 import dev.trimtab.core.plan.Plan;
+import dev.trimtab.core.plan.TargetStates;
 import dev.trimtab.core.records.Generation;
 import dev.trimtab.core.records.Publication;
 import dev.trimtab.core.spec.Automation;
@@ -44,6 +45,7 @@ class DesiredRecordsTest {
         DesiredRecords desired = new DesiredRecords(
                 NAME,
                 publication,
+                TargetStates.NONE,
                 Generation.NONE,
                 DesiredRecords.Access.WRITE,
                 false,

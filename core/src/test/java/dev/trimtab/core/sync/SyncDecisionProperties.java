@@ -10,6 +10,7 @@ import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.name.Shares;
 import dev.trimtab.core.plan.Move;
 import dev.trimtab.core.plan.Plan;
+import dev.trimtab.core.plan.TargetStates;
 import dev.trimtab.core.port.Leadership;
 import dev.trimtab.core.records.Capabilities;
 import dev.trimtab.core.records.Change;
@@ -318,6 +319,7 @@ class SyncDecisionProperties {
             return new DesiredRecords(
                     NAME,
                     publication(generation()),
+                    TargetStates.NONE,
                     random.nextBoolean() ? Generation.NONE : generation(),
                     random.nextInt(6) == 0 ? DesiredRecords.Access.READ_ONLY : DesiredRecords.Access.WRITE,
                     byOperator,

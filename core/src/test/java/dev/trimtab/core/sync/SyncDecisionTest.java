@@ -7,6 +7,7 @@ import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.name.Shares;
 import dev.trimtab.core.plan.Move;
 import dev.trimtab.core.plan.Plan;
+import dev.trimtab.core.plan.TargetStates;
 import dev.trimtab.core.port.Leadership;
 import dev.trimtab.core.records.Generation;
 import dev.trimtab.core.records.Publication;
@@ -133,6 +134,7 @@ class SyncDecisionTest {
         return new DesiredRecords(
                 NAME,
                 new Publication(plan, new Generation(fence, 1), Move.ESCAPE, NOW),
+                TargetStates.NONE,
                 Generation.NONE,
                 DesiredRecords.Access.WRITE,
                 byOperator,
