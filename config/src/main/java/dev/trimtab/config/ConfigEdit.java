@@ -3,8 +3,11 @@ package dev.trimtab.config;
 import dev.trimtab.core.name.TargetId;
 import dev.trimtab.core.spec.NameSpec;
 import dev.trimtab.core.spec.Spec;
+import dev.trimtab.core.status.NameView;
+import dev.trimtab.core.status.RoundView;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -53,6 +56,39 @@ public final class ConfigEdit {
      */
     private static boolean cut(Version inForce, Version edited) {
         return inForce.text.startsWith(edited.text.stripTrailing()) && !edited.spec.sameSettings(inForce.spec);
+    }
+
+    /**
+     * Adds a warning for each name that is published with another record type. A file alone does not show this.
+     *
+     * @param view of the running controller; empty before its first round
+     */
+    public static ConfigResult withTypeWarnings(ConfigResult reading, Optional<RoundView> view) {
+        if (!(reading instanceof ConfigResult.Good good) || view.isEmpty()) {
+            return reading;
+        }
+        return good.with(good.spec().names().values().stream()
+                .flatMap(name -> Optional.ofNullable(view.get().names().get(name.name()))
+                        .flatMap(published -> otherType(name, published))
+                        .stream())
+                .toList());
+    }
+
+    private static Optional<Problem> otherType(NameSpec name, NameView published) {
+        return published.syncStatuses().values().stream()
+                .filter(status -> name.providers().contains(status.provider()))
+                // Once a provider has refused the new type, our records are noted as replaced.
+                .flatMap(status -> status.held().or(status::replaced).stream())
+                .filter(records -> records.type() != name.type())
+                .findFirst()
+                .map(records -> new Problem(
+                        Problem.Severity.WARNING,
+                        "",
+                        0,
+                        name.name().withoutDot() + " is published with type " + records.type()
+                                + ", but this configuration needs " + name.type()
+                                + ". At most providers, this blocks every write of the name, also failovers. Keep `type`"
+                                + " and the kind of its targets' addresses, or remove and retire the name first"));
     }
 
     /** The first losses, and the number of the others, for a message. */

@@ -1,6 +1,7 @@
 package dev.trimtab.controller;
 
 import dev.trimtab.clock.OtherClocks;
+import dev.trimtab.config.ConfigEdit;
 import dev.trimtab.config.ConfigFile;
 import dev.trimtab.config.ConfigResult;
 import dev.trimtab.config.ConfigWatch;
@@ -365,7 +366,8 @@ final class Controller implements AutoCloseable {
         ConfigWatch watch = watch(file, started, store.configurations(), new ConfigWatch.Listener() {
             @Override
             public ConfigWatch.Outcome changed(ConfigResult reading, ConfigFile.Content content, boolean edited) {
-                return configuration.next(reading, content, edited, holdsUsers(store.plans()), journal, next -> {
+                ConfigResult checked = ConfigEdit.withTypeWarnings(reading, loop.view());
+                return configuration.next(checked, content, edited, holdsUsers(store.plans()), journal, next -> {
                     purpose.admit(next);
                     providers.take(next);
                     publicDns.setZones(Providers.zonesElsewhere(next));

@@ -121,7 +121,7 @@ final class ConfigRoutes {
                     "the newest revision is " + newest
                             + ": read it before you replace it, because the configuration may have changed");
         }
-        List<Problem> warnings = switch (SpecReader.read(text)) {
+        List<Problem> warnings = switch (read(text)) {
             case ConfigResult.Good good -> {
                 List<String> outside = secrets.outside(good.spec());
                 if (!outside.isEmpty()) {
@@ -138,6 +138,10 @@ final class ConfigRoutes {
         Instant now = ports.clock().instant();
         return new ParsedRequest(
                 new Revision(newest + 1, now, actor, body.getString("reason").strip(), text), warnings);
+    }
+
+    private ConfigResult read(String text) {
+        return ConfigEdit.withTypeWarnings(SpecReader.read(text), ports.view().get());
     }
 
     private static ApiProblem refused(List<Problem> problems) {
@@ -160,9 +164,7 @@ final class ConfigRoutes {
         if (earlier.isPresent()) {
             return result(new ParsedRequest(
                     earlier.get(),
-                    SpecReader.read(earlier.get().text()) instanceof ConfigResult.Good good
-                            ? good.warnings()
-                            : List.of()));
+                    read(earlier.get().text()) instanceof ConfigResult.Good good ? good.warnings() : List.of()));
         }
         ParsedRequest parsed = parse(body, actor);
         Revision next = parsed.revision;

@@ -111,6 +111,31 @@ class ConfigApiIT {
         }
     }
 
+    @Test
+    void another_record_type_for_a_published_name_is_accepted_with_a_warning() throws Exception {
+        String same = RunningApi.configuration().replace("name: here", "name: embedded");
+        String addresses =
+                same.replace("shop.east.example.net", "192.0.2.1").replace("shop.west.example.net", "192.0.2.2");
+        String warning = "www.steer.example.com is published with type CNAME, but this configuration needs ADDRESS";
+        try (Store store = RunningApi.storeIn(directory);
+                RunningApi api = new RunningApi(
+                        directory,
+                        Optional.of(new ApiConfiguration(store.configurations(), new SecretsFolder(directory))))) {
+            String path = "/v1/config/revisions";
+            HttpResponse<String> tried = send(api, "POST", path + "?dryRun=true", order(addresses, 0));
+            assertThat(tried.statusCode()).as(tried.body()).isEqualTo(200);
+            assertThat(tried.body()).contains(warning);
+
+            HttpResponse<String> stored = send(api, "POST", path, order(addresses, 0));
+            assertThat(stored.statusCode()).isEqualTo(201);
+            assertThat(stored.body()).contains(warning);
+
+            HttpResponse<String> undone = send(api, "POST", path, order(same, 1));
+            assertThat(undone.statusCode()).isEqualTo(201);
+            assertThat(undone.body()).doesNotContain("is published with type");
+        }
+    }
+
     /** Inserts a revision with a wrong checksum. */
     private void damaged(int number) throws SQLException {
         try (Connection connection = DriverManager.getConnection("jdbc:sqlite:" + directory.resolve("trimtab.db"));
