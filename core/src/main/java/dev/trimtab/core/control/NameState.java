@@ -76,10 +76,17 @@ public record NameState(
 
     /** Continues from the records at the providers, which may hold a plan of ours. */
     NameState recovered(NameSpec name, Optional<Publication> found, Instant now) {
-        return found.map(publication -> memory.with(
-                        publication, PlanTakeover.outWhereUnserved(TargetStates.NONE, name, publication.plan(), now)))
-                .map(known -> with(known, true, known.generation()))
-                .orElseGet(() -> with(memory, true, inherited));
+        return found.map(held -> continuing(name, held, now)).orElseGet(() -> with(memory, true, inherited));
+    }
+
+    /** Continues from a plan that a provider holds. */
+    NameState continuing(NameSpec name, Publication held, Instant now) {
+        TargetStates states = PlanTakeover.outWhereUnserved(memory.targetStates(), name, held.plan(), now);
+        return with(memory.with(held, states), true, held.generation());
+    }
+
+    NameState renumbered(Generation generation) {
+        return with(memory.renumbered(generation));
     }
 
     /** The records at the providers are unknown, or have changed. */

@@ -58,39 +58,36 @@ final class PlanTakeover {
 
     /** The state after a decision that writes nothing. */
     static NameState next(NameState state, StepInput input) {
-        Generation own =
-                input.fence().isPresent() ? state.inherited() : state.memory().generation();
+        Generation own = state.memory().generation();
+        Generation known = input.fence().isPresent() ? state.inherited() : own;
         Optional<Snapshot> newer =
-                input.records().newer().filter(found -> found.generation().compareTo(own) > 0);
-        return newer.map(found -> takeOver(state, found, input)).orElseGet(() -> renumbered(state, input));
+                input.records().newer().filter(found -> found.generation().compareTo(known) > 0);
+        if (newer.isPresent()) {
+            return takeOver(state, newer.get(), input);
+        }
+        // A provider waits until the plan has a generation of the present term.
+        return input.fence()
+                .filter(fence -> input.records().ofEarlierTerm() && own.fence() < fence)
+                .map(fence -> state.renumbered(own.next(fence)))
+                .orElse(state);
     }
 
     /**
-     * Takes over a newer plan that a provider holds. A leader that may write publishes it under its own generation; others take
-     * it unchanged.
+     * Takes over a newer plan that a provider holds. A leader publishes it under its own generation, or its own plan if the
+     * answers belong to no configured target. Other controllers take it unchanged.
      */
     private static NameState takeOver(NameState state, Snapshot found, StepInput input) {
-        Optional<Plan> plan = found.plan(input.name());
-        if (plan.isEmpty()) {
-            // Its answers belong to no configured target, so it cannot be taken over. The leader's own plan replaces
-            // it, with a newer generation.
-            return input.fence()
-                    .map(fence -> state.with(state.memory()
-                                    .renumbered(state.memory().generation().next(fence)))
-                            .inheriting(found.generation()))
-                    .orElse(state);
-        }
+        Optional<NameState> taken = found.plan(input.name())
+                .map(plan -> new Publication(plan, found.generation(), Move.FIRST, input.now()))
+                .map(held -> state.continuing(input.name(), held, input.now()));
         // In mode observe, records with another generation could not be written.
-        Generation generation = input.fence()
-                .filter(fence -> input.name().automation() != Automation.OBSERVE
-                        || found.generation().fence() > fence)
-                .map(fence -> state.memory().generation().next(fence))
-                .orElse(found.generation());
-        return state.with(state.memory()
-                        .with(
-                                new Publication(plan.get(), generation, Move.FIRST, input.now()),
-                                outWhereUnserved(state.memory().targetStates(), input.name(), plan.get(), input.now())))
-                .inheriting(found.generation());
+        boolean observed = taken.isPresent() && input.name().automation() == Automation.OBSERVE;
+        return input.fence()
+                .filter(fence -> !observed || found.generation().fence() > fence)
+                .map(fence -> taken.orElse(state)
+                        .inheriting(found.generation())
+                        .renumbered(state.memory().generation().next(fence)))
+                .orElse(taken.orElse(state));
     }
 
     /**
@@ -115,16 +112,6 @@ final class PlanTakeover {
             }
         }
         return new TargetStates(targetStates);
-    }
-
-    /** Gives a plan of an earlier term a generation of the present one, if a provider waits for that. */
-    private static NameState renumbered(NameState state, StepInput input) {
-        return input.fence()
-                .filter(fence -> input.records().ofEarlierTerm()
-                        && state.memory().generation().fence() < fence)
-                .map(fence -> state.with(
-                        state.memory().renumbered(state.memory().generation().next(fence))))
-                .orElse(state);
     }
 
     /**

@@ -73,10 +73,11 @@ public final class Reconciler {
     /**
      * The decision as if no other name was moving.
      *
+     * @param asked the input of the decision, with the other names
      * @param needed origins behind gates that the plan uses, or would use if they were open
      */
     public record Candidate(
-            NameState state, StepInput input, Situation situation, Decider.Outcome outcome, SortedSet<CdnId> needed) {}
+            NameState state, StepInput input, Decider.Input asked, Decider.Outcome outcome, SortedSet<CdnId> needed) {}
 
     /**
      * The result of a step.
@@ -120,28 +121,51 @@ public final class Reconciler {
                         input.gates(),
                         input.now())
                 .withPresentStates();
-        SafetyContext alone = context(state, input).withFailovers(RecentFailovers.ALONE);
-        Decider.Outcome outcome = state.recordsRead()
-                ? decide(state, asked(state, input, situation, alone))
-                : new Decider.Outcome(waitForRecords(state, input), Optional.empty(), situation);
-        return new Candidate(state, input, situation, outcome, originsToOpen(outcome.situation()));
+        Decider.Input asked = new Decider.Input(
+                situation, state.memory().changes(), context(state, input), input.approved(), input.fence());
+        Decider.Outcome outcome = decideAlone(state, asked);
+        return new Candidate(state, input, asked, outcome, originsToOpen(outcome.situation()));
     }
 
-    private static Decider.Outcome decide(NameState state, Decider.Input asked) {
+    private static Decider.Outcome decideAlone(NameState state, Decider.Input asked) {
+        if (!state.recordsRead()) {
+            return new Decider.Outcome(waitForRecords(asked.situation().now()), Optional.empty(), asked.situation());
+        }
+        SafetyContext alone = asked.context().withFailovers(RecentFailovers.ALONE);
         return state.keptFor()
                 .flatMap(before ->
                         Decider.keptAgain(asked, before, state.decision().orElseThrow()))
-                .orElseGet(() -> Decider.decide(asked));
+                .orElseGet(() -> Decider.decide(
+                        new Decider.Input(asked.situation(), asked.changes(), alone, asked.approved(), asked.fence())));
     }
 
     /** Second half: the decision with regard to the names that were decided before, and what follows from it. */
     public static Result admit(Candidate candidate) {
-        SafetyContext context = context(candidate.state(), candidate.input());
-        if (candidate.outcome().moves().isEmpty()) {
-            return result(candidate, candidate.outcome(), context);
-        }
-        Decider.Input asked = asked(candidate.state(), candidate.input(), candidate.situation(), context);
-        return result(candidate, Decider.withOtherNames(asked, candidate.outcome()), context);
+        StepInput input = candidate.input();
+        NameState before = candidate.state();
+        Decider.Input asked = candidate.asked();
+        Decider.Outcome alone = candidate.outcome();
+        Decider.Outcome outcome = alone.moves().isEmpty() ? alone : Decider.withOtherNames(asked, alone);
+        Decision decision = outcome.decision();
+        SortedMap<String, Instant> satisfied = satisfied(asked, decision);
+        boolean continues = StepEvents.continues(before.decision(), decision);
+        NameState after = new NameState(
+                memory(candidate, outcome),
+                before.recordsRead(),
+                before.inherited(),
+                decision.writes() && !PlanTakeover.waits(before, input) ? input.now() : before.waitingSince(),
+                input.health(),
+                satisfied,
+                Optional.of(decision),
+                decision.keeps() || continues ? before.lastMove() : Optional.of(decision),
+                decision.keeps() && !asked.situation().targetStates().allIn() ? Optional.of(asked) : Optional.empty());
+        NameState next = decision.writes() ? after : PlanTakeover.next(after, input);
+        return new Result(
+                next,
+                decision,
+                asked.context().satisfied(satisfied),
+                StepEvents.of(input.name().name(), before, input.verdicts(), decision),
+                next.memory().publication().map(publication -> desired(candidate, next, publication)));
     }
 
     /** The second half, if it depends on no other name either: nothing moves, and no custom rule measures time. */
@@ -159,10 +183,6 @@ public final class Reconciler {
             }
         }
         return false;
-    }
-
-    private static Decider.Input asked(NameState state, StepInput input, Situation situation, SafetyContext context) {
-        return new Decider.Input(situation, state.memory().changes(), context, input.approved(), input.fence());
     }
 
     /**
@@ -194,54 +214,19 @@ public final class Reconciler {
     }
 
     /** The decision while the records at the providers are not read yet. A plan without them could undo a failover. */
-    private static Decision waitForRecords(NameState state, StepInput input) {
+    private static Decision waitForRecords(Instant now) {
         String because = "waiting to read the records at the providers";
-        return new Decision(
-                state.current(),
-                Move.FIRST,
-                Optional.of(RuleResult.hold("read-first", because, "a successful read of the providers")),
-                Decision.Disposition.HOLD,
-                because,
-                input.now());
+        RuleResult hold = RuleResult.hold("read-first", because, "a successful read of the providers");
+        return new Decision(Optional.empty(), Move.FIRST, Optional.of(hold), Decision.Disposition.HOLD, because, now);
     }
 
     /** Since when the conditions of custom rules are true for the plan. */
-    private static SortedMap<String, Instant> satisfied(Candidate candidate, Decision decision, SafetyContext context) {
+    private static SortedMap<String, Instant> satisfied(Decider.Input asked, Decision decision) {
         return decision.wanted()
-                .filter(wanted -> candidate.state().recordsRead()
-                        && rulesMeasureTime(candidate.input().spec()))
-                .map(wanted -> SafetyReview.satisfied(
-                        asked(candidate.state(), candidate.input(), candidate.situation(), context)
-                                .review(candidate.situation().current(), wanted, decision.move())))
+                .filter(wanted -> rulesMeasureTime(asked.situation().spec()))
+                .map(wanted ->
+                        SafetyReview.satisfied(asked.review(asked.situation().current(), wanted, decision.move())))
                 .orElse(Collections.emptySortedMap());
-    }
-
-    private static Result result(Candidate candidate, Decider.Outcome outcome, SafetyContext context) {
-        StepInput input = candidate.input();
-        Decision decision = outcome.decision();
-        SortedMap<String, Instant> satisfied = satisfied(candidate, decision, context);
-        NameState before = candidate.state();
-        boolean continues = StepEvents.continues(before.decision(), decision);
-        Optional<Decision> lastMove = decision.keeps() || continues ? before.lastMove() : Optional.of(decision);
-        NameState after = new NameState(
-                memory(candidate, outcome),
-                before.recordsRead(),
-                before.inherited(),
-                decision.writes() && !PlanTakeover.waits(before, input) ? input.now() : before.waitingSince(),
-                input.health(),
-                satisfied,
-                Optional.of(decision),
-                lastMove,
-                decision.keeps() && !candidate.situation().targetStates().allIn()
-                        ? Optional.of(asked(before, input, candidate.situation(), context))
-                        : Optional.empty());
-        NameState next = decision.writes() ? after : PlanTakeover.next(after, input);
-        return new Result(
-                next,
-                decision,
-                context.satisfied(satisfied),
-                StepEvents.of(input.name().name(), before, input.verdicts(), decision),
-                next.memory().publication().map(publication -> desired(candidate, next, publication)));
     }
 
     private static PlanStore.Memory memory(Candidate candidate, Decider.Outcome outcome) {
@@ -346,40 +331,38 @@ public final class Reconciler {
      */
     static Instant recheckAt(Candidate candidate, Result result, Instant readAt) {
         StepInput input = candidate.input();
-        Optional<Publication> published = candidate.state().memory().publication();
+        PlanStore.Memory before = candidate.state().memory();
+        PlanStore.Memory after = result.state().memory();
+        Instant now = input.now();
         Decision decision = result.decision();
         // Nothing was published and no plan is possible: only new input can change that.
-        boolean waits =
-                published.isEmpty() && decision.holds() && decision.wanted().isEmpty();
+        boolean waits = decision.wanted().isEmpty();
         boolean settled = result.state().recordsRead()
                 && candidate.needed().isEmpty()
-                && result.state().memory().publication().equals(published)
+                && after.publication().equals(before.publication())
                 // A target that has just come back may allow another move.
-                && Objects.equals(
-                        result.state().memory().targetStates(),
-                        candidate.state().memory().targetStates())
+                && Objects.equals(after.targetStates(), before.targetStates())
                 && (decision.keeps() || waits);
         if (!settled) {
-            return input.now();
+            return now;
         }
         boolean calm = !rulesMeasureTime(input.spec());
         Instant at = waits ? Instant.MAX : readAt;
-        if (!waits && !result.state().memory().targetStates().allIn()) {
-            at = earlier(at, calm ? NextMove.notBefore(candidate.situation()) : input.now());
+        if (!after.targetStates().allIn()) {
+            at = earlier(at, calm ? NextMove.notBefore(candidate.asked().situation()) : now);
         }
         for (SortedMap<CdnId, Verdict> byCdn : input.verdicts().values()) {
             for (Verdict verdict : byCdn.values()) {
                 calm &= verdict.state() == Verdict.State.HEALTHY;
             }
         }
-        at = earlier(at, input.now().plus(calm ? RECHECK_MAX : RECHECK_MAX_TROUBLED));
-        at = earlier(
-                at,
-                published
-                        .map(plan -> plan.at().plus(Situation.MORE_AFTER))
-                        .filter(more -> more.isAfter(input.now()))
-                        .orElse(Instant.MAX));
-        at = earlier(at, Situation.nextEnd(input.spec(), input.name(), input.now()));
+        Instant more = after.publication()
+                .map(plan -> plan.at().plus(Situation.MORE_AFTER))
+                .filter(now::isBefore)
+                .orElse(Instant.MAX);
+        at = earlier(at, more);
+        at = earlier(at, now.plus(calm ? RECHECK_MAX : RECHECK_MAX_TROUBLED));
+        at = earlier(at, Situation.nextEnd(input.spec(), input.name(), now));
         return earlier(at, input.health().validUntil());
     }
 
