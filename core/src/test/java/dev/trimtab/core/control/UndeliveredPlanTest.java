@@ -615,17 +615,17 @@ class UndeliveredPlanTest {
         CdnId added = new CdnId("edge-d");
         withThirdEdge();
         world.provider.condition(Condition.READ_ONLY);
-        world.with(Specs.edge(added)).repair(added);
-        configure(name -> name.target(added, 1));
+        world.with(Specs.edge(added));
+        configure(name -> name.target(added, 100));
+        world.fail(A, FailureClass.STATUS);
         world.run(Duration.ofSeconds(5));
         assertThat(accepted().of(C)).isZero();
 
         world.restart();
         refusesWrites();
 
-        assertThat(world.published().of(C)).isZero();
-        assertThat(world.provider.applied())
-                .allSatisfy(set -> assertThat(set.shares().of(added)).isLessThanOrEqualTo(100));
+        assertThat(world.published().of(A)).isZero();
+        assertThat(world.published().of(added)).as("without a probe").isZero();
     }
 
     private void newAddress(CdnId cdn) {
