@@ -135,7 +135,7 @@ class StoredBytesTest {
                             Instant.ofEpochSecond(3), "a", "decision.made", "because", "{\"k\":\"v\"}"));
             AuditEntry entry =
                     new AuditEntry("e-1", Instant.ofEpochSecond(5), "anna", "drain.start", "drain-1", "drains edge-a");
-            assertThat(store.audit().chains().get("a"))
+            assertThat(StoredAudit.read(address).get("a"))
                     .containsExactly(new AuditLink("a", 1, "00", entry, new TreeMap<>(Map.of("b", "22")), "11"));
         }
     }

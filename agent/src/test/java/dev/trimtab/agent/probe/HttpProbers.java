@@ -4,8 +4,8 @@ import static org.awaitility.Awaitility.await;
 
 import com.github.benmanes.caffeine.cache.Ticker;
 import dev.trimtab.dns.MachineResolvers;
-import java.time.Duration;
 import io.netty.channel.EventLoopGroup;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
