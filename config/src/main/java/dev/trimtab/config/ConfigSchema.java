@@ -260,8 +260,8 @@ final class ConfigSchema {
                                     "veto",
                                     TextFormats.ANY,
                                     "",
-                                    "a reason why users must never be sent directly to this origin; as long as it is set, none"
-                                            + " are"),
+                                    "a reason why this origin gets no more users; those that it has leave when they can return"
+                                            + " to edges"),
                             optional(
                                     "approval",
                                     new Choice(List.of("none", "operator")),

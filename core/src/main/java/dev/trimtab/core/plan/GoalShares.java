@@ -138,7 +138,9 @@ record GoalShares(Situation situation, Plan plan, boolean limited, boolean enoug
             // The users of a sorry page and of a failing or drained target count as on their way.
             situation
                     .cdns()
-                    .filter(cdn -> situation.sorryPage(cdn) || situation.leaving(region, cdn))
+                    .filter(cdn -> situation.sorryPage(cdn)
+                            || situation.leaving(region, cdn)
+                            || givesBack(situation, region, cdn))
                     .forEach(keep::remove);
             for (CdnId cdn : to.stream().flatMap(List::stream).toList()) {
                 keep.remove(cdn);
@@ -165,7 +167,9 @@ record GoalShares(Situation situation, Plan plan, boolean limited, boolean enoug
                             "the capacities do not suffice for " + Shares.percent(users.bp()) + " of the users: "
                                     + full)));
             // Everybody gets a target. These users use room that other regions must not count on.
-            allocation.force(left, situation.division() == ShareDivision.ONE_OF ? new TreeMap<>() : base);
+            allocation.force(
+                    left.stream().map(users -> orWhereTheyAre(situation, users)).toList(),
+                    situation.division() == ShareDivision.ONE_OF ? new TreeMap<>() : base);
             Set<RegionId> full =
                     left.stream().map(Allocation.Users::region).collect(Collectors.toCollection(HashSet::new));
             full.forEach(region -> start.put(region, new TreeMap<>(allocation.in(region))));
@@ -176,6 +180,25 @@ record GoalShares(Situation situation, Plan plan, boolean limited, boolean enoug
                 return allocation;
             }
         }
+    }
+
+    /**
+     * Whether an origin that may get no more users gives back those that it has. One with a weight keeps them while its gate is
+     * not open: every new leader asks the gate again.
+     */
+    private static boolean givesBack(Situation situation, RegionId region, CdnId cdn) {
+        return situation.cdn(cdn).veto().isPresent()
+                || (situation.barred(cdn).isPresent() && situation.weight(region, cdn) == 0);
+    }
+
+    /** Users for whom no other target has room stay on such an origin. */
+    private static Allocation.Users orWhereTheyAre(Situation situation, Allocation.Users users) {
+        List<List<CdnId>> to = new ArrayList<>(users.to());
+        to.add(situation
+                .cdns()
+                .filter(cdn -> givesBack(situation, users.region(), cdn) && !situation.leaving(users.region(), cdn))
+                .toList());
+        return new Allocation.Users(users.region(), users.from(), users.bp(), to);
     }
 
     /** The targets that get users by weight, the best first. A first plan also uses those that fail partly. */

@@ -37,6 +37,8 @@ import org.junit.jupiter.api.Test;
 class GateTest {
     private static final CdnSpec.Bypass GATED = new CdnSpec.Bypass(
             Optional.of("https://gate.example.net/"), Optional.empty(), Duration.ofSeconds(10), Optional.empty());
+    private static final CdnSpec.Bypass VETOED = new CdnSpec.Bypass(
+            Optional.empty(), Optional.empty(), Duration.ofSeconds(10), Optional.of("it holds the accounts"));
     private static final Instant NOW = World.START;
 
     @Test
@@ -135,6 +137,64 @@ class GateTest {
                         .get(RegionId.DEFAULT)
                         .toString())
                 .contains("veto: it holds the accounts");
+    }
+
+    @Test
+    void users_on_an_origin_with_a_new_veto_stay_while_the_edges_fail_and_then_return() {
+        World world = new World().run(Duration.ofSeconds(10));
+        bothEdges(world);
+        world.run(Duration.ofSeconds(10));
+
+        world.with(origin(VETOED)).run(Duration.ofSeconds(30));
+        assertThat(world.published().of(ORIGIN)).isEqualTo(1_800);
+
+        world.repair(A);
+        world.repair(B);
+        world.run(Duration.ofMinutes(6));
+        assertThat(world.published().bp()).isEqualTo(Map.of(A, 5_000, B, 5_000));
+    }
+
+    @Test
+    void users_leave_an_origin_with_a_veto_when_their_pin_ends() {
+        World world = new World().with(origin(VETOED)).run(Duration.ofSeconds(10));
+        pinToOrigin(world);
+
+        world.interventions().end("p1", world.now);
+        world.run(Duration.ofMinutes(3));
+
+        assertThat(world.published().bp()).isEqualTo(Map.of(A, 5_000, B, 5_000));
+    }
+
+    @Test
+    void users_stay_on_an_origin_with_a_veto_as_far_as_the_edges_are_full_and_a_return_still_ends() {
+        World world = new World()
+                .with(Specs.edge(A).maxShareBp(4_500))
+                .with(Specs.edge(B).maxShareBp(4_500))
+                .run(Duration.ofSeconds(10));
+        world.fail(A, FailureClass.STATUS);
+        world.run(Duration.ofSeconds(10));
+        assertThat(world.published().of(ORIGIN)).isEqualTo(1_800);
+
+        world.with(origin(VETOED)).repair(A);
+        world.run(Duration.ofMinutes(5));
+
+        assertThat(world.published().bp()).isEqualTo(Map.of(A, 4_500, B, 4_500, ORIGIN, 1_000));
+        assertThat(world.view().targetStates().allIn()).isTrue();
+    }
+
+    @Test
+    void users_return_from_an_origin_whose_gate_does_not_answer_a_new_leader() {
+        World world = gated();
+        bothEdges(world);
+        world.run(Duration.ofSeconds(25));
+        world.gate.behaves(Manner.BREAKS);
+        world.restart();
+
+        world.repair(A);
+        world.repair(B);
+        world.run(Duration.ofMinutes(6));
+
+        assertThat(world.published().bp()).isEqualTo(Map.of(A, 5_000, B, 5_000));
     }
 
     @Test
