@@ -1,10 +1,8 @@
 package dev.trimtab.core.health;
 
-import dev.trimtab.core.spec.FailureClass;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 
 /** Decides where a fault lies by comparing all targets of a name in one region. */
 final class FaultAttributor {
@@ -25,13 +23,16 @@ final class FaultAttributor {
     /** When at least this part of an edge's newest probes fail, the edge is failing now and not merely recovering. */
     private static final double STILL_FAILING_RATIO = 0.5;
 
+    /** Without an origin that fails at its gate: it does so on good days, too. */
     private final List<TargetEvaluation> all;
 
     private final List<TargetEvaluation> edges;
     private final List<TargetEvaluation> origins;
 
     FaultAttributor(List<TargetEvaluation> evaluations) {
-        this.all = evaluations.stream().filter(TargetEvaluation::probed).toList();
+        this.all = evaluations.stream()
+                .filter(one -> one.probed() && !one.failsAtGate())
+                .toList();
         List<TargetEvaluation> knownEdges = new ArrayList<>(evaluations.size());
         List<TargetEvaluation> knownOrigins = new ArrayList<>(evaluations.size());
         for (TargetEvaluation evaluation : evaluations) {
@@ -71,7 +72,7 @@ final class FaultAttributor {
                     state, Attribution.CHALLENGE, "a quorum of networks gets a challenge page instead of the site");
         }
         if (target.origin()) {
-            return allFailBelowHttp()
+            return !target.failsAtGate() && allFailBelowHttp()
                     ? new Finding(state, Attribution.OURSELVES, allTargetsFailReason())
                     : new Finding(
                             state,
@@ -177,9 +178,10 @@ final class FaultAttributor {
      * not fail like that at once, so the vantages are suspect.
      */
     private boolean allFailBelowHttp() {
-        Optional<FailureClass> cause = all.get(0).cause();
         return allTargetsFail()
-                && cause.map(one -> switch (one) {
+                && all.getFirst()
+                        .cause()
+                        .map(one -> switch (one) {
                             case TLS, CONNECT, DNS, NXDOMAIN, NODATA, SERVFAIL, DNS_TIMEOUT -> true;
                             default -> false;
                         })

@@ -343,6 +343,11 @@ final class TargetEvaluation {
                                                 > check.checkState().failed()));
     }
 
+    /** Whether a closed gate explains why its probes fail. */
+    boolean failsAtGate() {
+        return cdn.gated() && state() == Verdict.State.UNHEALTHY && !failsBehindCdns();
+    }
+
     boolean originPathFails() {
         return failsInWindow() && originPath().exceeds(evidence.cleanLimit(), CheckHealth.ALPHA);
     }

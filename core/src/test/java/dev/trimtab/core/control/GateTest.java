@@ -10,6 +10,8 @@ import dev.trimtab.builder.Specs;
 import dev.trimtab.contract.BypassGateContract.Manner;
 import dev.trimtab.core.event.Event;
 import dev.trimtab.core.gate.OriginGate;
+import dev.trimtab.core.health.Attribution;
+import dev.trimtab.core.health.Verdict;
 import dev.trimtab.core.intervention.Intervention;
 import dev.trimtab.core.name.ProviderId;
 import dev.trimtab.core.name.RegionId;
@@ -195,6 +197,25 @@ class GateTest {
         world.run(Duration.ofMinutes(6));
 
         assertThat(world.published().bp()).isEqualTo(Map.of(A, 5_000, B, 5_000));
+    }
+
+    @Test
+    void a_closed_gate_is_no_evidence_against_the_vantages() {
+        World world = new World()
+                .with(origin(GATED))
+                .withNames(name -> name.targets(List.of(
+                        Specs.target(A, 1, List.of(RegionId.DEFAULT)),
+                        Specs.target(ORIGIN, 0, List.of(RegionId.DEFAULT)))));
+        world.gate.behaves(Manner.REFUSES);
+        world.fail(ORIGIN, FailureClass.CONNECT);
+        world.run(Duration.ofSeconds(10));
+
+        world.fail(A, FailureClass.CONNECT);
+        world.run(Duration.ofSeconds(10));
+
+        assertThat(world.view().verdicts().get(RegionId.DEFAULT).values())
+                .extracting(Verdict::attribution)
+                .containsExactly(Attribution.EDGE, Attribution.ORIGIN);
     }
 
     @Test
