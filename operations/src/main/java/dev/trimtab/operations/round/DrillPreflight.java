@@ -169,10 +169,23 @@ public record DrillPreflight(
                 .filter(other -> other.spec().steered())
                 .flatMap(other -> other.verdicts().values().stream())
                 .flatMap(byCdn -> byCdn.values().stream())
-                .filter(verdict -> verdict.state() == Verdict.State.UNHEALTHY)
+                .filter(verdict -> verdict.state() == Verdict.State.UNHEALTHY && !unusedGate(round, run, verdict))
                 .findFirst()
                 .ifPresent(verdict -> objections.add(verdict.target().cdn() + " of "
                         + verdict.target().name() + " fails in region " + verdict.region() + ": " + verdict.reason()));
+    }
+
+    /**
+     * Whether a verdict is about a gated origin without users, of a name outside the drill. Probes fail there while the gate is
+     * closed. For its own names, every failing target ends a drill.
+     */
+    private static boolean unusedGate(RoundView round, DrillRun run, Verdict verdict) {
+        CdnId cdn = verdict.target().cdn();
+        NameView name = round.names().get(verdict.target().name());
+        return round.spec().cdn(cdn).gated()
+                && !run.drill().names().contains(verdict.target().name())
+                && name != null
+                && published(name).values().stream().allMatch(shares -> shares.of(cdn) == 0);
     }
 
     /** The check of one name. */

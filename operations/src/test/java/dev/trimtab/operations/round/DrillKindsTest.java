@@ -15,6 +15,9 @@ import dev.trimtab.core.control.World;
 import dev.trimtab.core.intervention.Intervention;
 import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.SteeredName;
+import dev.trimtab.core.name.TargetId;
+import dev.trimtab.core.observe.Outcome;
+import dev.trimtab.core.spec.CdnSpec;
 import dev.trimtab.core.spec.FailureClass;
 import dev.trimtab.core.spec.NameSpec;
 import dev.trimtab.operations.drill.Drill;
@@ -86,6 +89,31 @@ class DrillKindsTest {
         assertThat(world.provider.applied().stream().skip(writes))
                 .isNotEmpty()
                 .allMatch(records -> records.shares().of(A) == 10_000);
+    }
+
+    @Test
+    void the_closed_gate_of_another_name_does_not_prevent_a_drill() {
+        SteeredName other = drilled.names(2).getLast();
+        world.truthAt.put(new TargetId(other, ORIGIN), new Outcome.Fail(FailureClass.CONNECT));
+        world.run(Duration.ofSeconds(10));
+        Drill drill = new Drill.LiveDrain(WWW, A, EVERYWHERE, RAMP, HOLD, MAX);
+        assertThat(drilled.preflight(drilled.requested(drill, DrillLimits.USUAL))
+                        .objections())
+                .as("without a gate")
+                .anyMatch(objection -> objection.startsWith("origin of " + other + " fails"));
+
+        world.with(Specs.origin(ORIGIN)
+                        .maxShareBp(2_000)
+                        .bypass(new CdnSpec.Bypass(
+                                Optional.of("https://gate.example.net/"),
+                                Optional.empty(),
+                                Duration.ofSeconds(10),
+                                Optional.empty())))
+                .run(Duration.ofSeconds(10));
+        drilled.start(drill);
+
+        drilled.until(Stage.ENDED);
+        assertThat(drilled.ending()).startsWith("COMPLETED");
     }
 
     @Test
