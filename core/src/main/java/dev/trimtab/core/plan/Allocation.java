@@ -34,13 +34,17 @@ final class Allocation {
             return new Users(region, from, rest, to);
         }
 
+        Users toward(List<List<CdnId>> others) {
+            return new Users(region, from, bp, others);
+        }
+
         /** They go to this origin only if no other target has room: a CDN loads it less, even with a cold cache. */
         private Users last(CdnId origin) {
             List<List<CdnId>> others = new ArrayList<>(without(to, origin::equals));
             if (to.stream().anyMatch(group -> group.contains(origin))) {
                 others.add(List.of(origin));
             }
-            return new Users(region, from, bp, others);
+            return toward(others);
         }
     }
 
@@ -139,7 +143,7 @@ final class Allocation {
      */
     List<Users> moveWithRoom(List<Users> all, BiFunction<RegionId, CapacityLimits.Limit, List<List<CdnId>>> others) {
         List<Users> left = move(all);
-        if (situation.division() == ShareDivision.WEIGHTS) {
+        if (!situation.oneAnswer()) {
             for (CapacityLimits.Limit limit : List.copyOf(full)) {
                 left = makeRoom(left, limit, others);
             }
@@ -210,7 +214,7 @@ final class Allocation {
         return left;
     }
 
-    private static int sum(List<Users> all) {
+    static int sum(List<Users> all) {
         return all.stream().mapToInt(Users::bp).sum();
     }
 
@@ -263,7 +267,7 @@ final class Allocation {
             }
             CapacityLimits.Fit fit = limits.fit(shares, all.shares, use);
             // Providers that hold one answer move all users or none.
-            double part = situation.division() == ShareDivision.ONE_OF && fit.part() < 1 ? 0 : fit.part();
+            double part = situation.oneAnswer() && fit.part() < 1 ? 0 : fit.part();
             for (int i = 0; i < open.size(); i++) {
                 Flow flow = open.get(i);
                 wanted.get(i).forEach((cdn, bp) -> {
@@ -297,10 +301,11 @@ final class Allocation {
 
     /** Divides users among targets so that the shares approach the weights. No target loses any. */
     private SortedMap<CdnId, Integer> divide(int users, RegionId region, List<CdnId> targets) {
-        if (situation.division() == ShareDivision.ONE_OF || targets.size() == 1) {
+        if (situation.oneAnswer() || targets.size() == 1) {
             return new TreeMap<>(Map.of(
                     targets.stream()
-                            .max(Comparator.comparingInt((CdnId cdn) -> situation.weight(region, cdn))
+                            .max(Comparator.comparingInt((CdnId cdn) ->
+                                            situation.target(region, cdn).weight())
                                     .thenComparing(Comparator.reverseOrder()))
                             .orElseThrow(),
                     users));
@@ -308,7 +313,8 @@ final class Allocation {
         List<CdnId> open = new ArrayList<>(targets);
         while (true) {
             Map<CdnId, Long> weights = new HashMap<>();
-            open.forEach(cdn -> weights.put(cdn, (long) Math.max(1, situation.weight(region, cdn))));
+            open.forEach(cdn -> weights.put(
+                    cdn, (long) Math.max(1, situation.target(region, cdn).weight())));
             int total =
                     users + open.stream().mapToInt(cdn -> heldBp(region, cdn)).sum();
             SortedMap<CdnId, Integer> parts = Shares.apportion(total, weights);

@@ -15,7 +15,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BiPredicate;
+import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -41,157 +44,220 @@ final class Departures {
      */
     private static final int STEP_TIMES = 2;
 
+    /** The rank of an edge that gets users only after an origin. */
+    private static final int LAST = 4;
+
     private final Situation situation;
     private final RegionId region;
-    private final Predicate<CdnId> refused;
-    private final ReturnConditions returns;
-    private final Instant now;
+    private final Planner.Refused refused;
 
-    /** @param refused targets that a safety rule refuses in this region */
-    Departures(Situation situation, RegionId region, Predicate<CdnId> refused) {
+    Departures(Situation situation, RegionId region, Planner.Refused refused) {
         this.situation = situation;
         this.region = region;
         this.refused = refused;
-        this.returns = new ReturnConditions(situation);
-        this.now = situation.now();
     }
 
     /**
      * What should happen to the users of one target.
      *
      * @param users who should leave, and where they may go; they stay when that is empty
-     * @param stays why they stay, or why some of them may have to
+     * @param stays why they stay; empty when they may go
      */
-    record Departure(Allocation.Users users, String stays) {}
+    record Departure(Allocation.Users users, Optional<String> stays) {}
+
+    /** Some users of a target who may go to others. Where there are none, a reason makes them a departure that waits. */
+    private Optional<Departure> leave(Target from, int bp, List<List<CdnId>> to, Supplier<Optional<String>> reason) {
+        Optional<String> stays = to.isEmpty() ? reason.get() : Optional.empty();
+        return bp > 0 && (!to.isEmpty() || stays.isPresent())
+                ? Optional.of(new Departure(new Allocation.Users(region, Optional.of(from.cdn()), bp, to), stays))
+                : Optional.empty();
+    }
+
+    /** The departures from the targets that have users. */
+    private List<Departure> each(Function<Target, Optional<Departure>> departure) {
+        return targets()
+                .filter(from -> from.heldBp() > 0)
+                .flatMap(from -> departure.apply(from).stream())
+                .toList();
+    }
+
+    // ---- failovers
 
     /** Users of failed targets, and users on a sorry page that is no longer needed. */
     List<Departure> failovers() {
-        List<Departure> all = new ArrayList<>();
-        situation.cdns().filter(cdn -> heldBp(cdn) > 0).forEach(cdn -> {
-            Verdict verdict = verdict(cdn);
-            if (situation.sorryPage(cdn)) {
-                leave(all, cdn, heldBp(cdn), ranked(this::mostlyWorks), "");
-            } else if (verdict.state() == Verdict.State.UNHEALTHY) {
-                all.add(failover(cdn, verdict));
-            } else if (verdict.state() == Verdict.State.ORIGIN_FAULT) {
-                leave(all, cdn, heldBp(cdn), ranked(page -> sorryPageDue(page, verdict)), "");
+        return each(from -> {
+            if (from.sorryPage()) {
+                return leave(from, from.heldBp(), ranked(Departures::mostlyWorks), Optional::empty);
             }
+            if (from.is(Verdict.State.ORIGIN_FAULT)) {
+                return leave(from, from.heldBp(), ranked(page -> sorryPageDue(page, from.verdict())), Optional::empty);
+            }
+            return from.unhealthy() ? failover(from) : Optional.empty();
         });
-        return all;
     }
 
     /** Whether a target serves users better than a sorry page. */
-    private boolean mostlyWorks(CdnId cdn) {
-        ProbeCounts newest = verdict(cdn).evidence().fresh();
-        return !situation.sorryPage(cdn)
-                && usable(cdn)
+    private static boolean mostlyWorks(Target target) {
+        ProbeCounts newest = target.verdict().evidence().fresh();
+        return !target.sorryPage()
+                && target.usable()
                 && (newest.probes() == 0 || newest.tailBelow(HALF) < MOSTLY_ALPHA);
     }
 
-    private Departure failover(CdnId cdn, Verdict verdict) {
-        Optional<Instant> until = waitsForOthers(verdict);
-        if (until.isPresent()) {
-            return stays(
-                    cdn,
-                    cdn + " keeps " + Shares.percent(heldBp(cdn)) + " until "
-                            + until.get().truncatedTo(ChronoUnit.SECONDS)
-                            + " at the latest: every other edge failed less than 5 min ago");
+    private Optional<Departure> failover(Target from) {
+        Verdict failing = from.verdict();
+        String keeps = from + " keeps " + Shares.percent(from.heldBp());
+        Optional<String> waits = waitsForOthers(from)
+                .map(until -> keeps + " until " + until.truncatedTo(ChronoUnit.SECONDS)
+                        + " at the latest: every other edge failed less than 5 min ago");
+        if (waits.isPresent()) {
+            return leave(from, from.heldBp(), List.of(), () -> waits);
         }
         // Users who may go to a sorry page would leave it at once for any target that mostly works.
-        boolean pageDue = situation.cdns().anyMatch(page -> sorryPageDue(page, verdict)) && !awaitsProof();
-        Predicate<CdnId> unproven = other -> awaitsProbe(verdict, other);
-        List<List<CdnId>> order = ranked(unproven.or(other -> situation.sorryPage(other)
-                ? pageDue && sorryPageDue(other, verdict)
+        boolean pageDue = targets().anyMatch(page -> sorryPageDue(page, failing)) && !awaitsProof();
+        Predicate<Target> better = other -> other.sorryPage()
+                ? pageDue && sorryPageDue(other, failing)
                 : (pageDue && mostlyWorks(other))
-                        || (!now.isBefore(mayReturnFrom(other))
-                                && TargetComparison.clearlyBetter(verdict, verdict(other)))));
-        Optional<CdnId> awaited = awaitedEdge(order, unproven);
-        List<List<CdnId>> to =
-                Allocation.without(order, unproven.or(other -> awaited.isPresent() && !situation.edge(other)));
-        return to.isEmpty()
-                ? stays(
-                        cdn,
-                        TargetComparison.noneProven(
-                                        situation.spec(),
-                                        situation.name(),
-                                        verdict,
-                                        situation.verdicts(region),
-                                        heldBp(cdn))
-                                .or(() -> awaited.map(edge -> cdn + " keeps " + Shares.percent(heldBp(cdn))
-                                        + " until the next probe of " + edge + ", which comes before an origin ("
-                                        + verdict(edge).proof().sentence(edge, cdn) + ")"))
-                                .orElse(cdn + " keeps " + Shares.percent(heldBp(cdn)) + ": "
-                                        + excluded(verdict)
-                                                .map(other -> other + " works, but is drained or excluded")
-                                                .orElse("no other target is clearly better")))
-                : new Departure(new Allocation.Users(region, Optional.of(cdn), heldBp(cdn), to), "");
+                        || (situation.reached(mayReturnFrom(other))
+                                && TargetComparison.clearlyBetter(failing, other.verdict()));
+        Predicate<Target> unproven = other -> awaitsProbe(failing, other);
+        Optional<Target> awaited = awaitedEdge(ranked(unproven.or(better)), unproven);
+        List<List<CdnId>> to = ranked(unproven.negate().and(better).and(other -> other.edge() || awaited.isEmpty()));
+        return leave(
+                from,
+                from.heldBp(),
+                to,
+                () -> TargetComparison.noneProven(
+                                situation.spec(), situation.name(), failing, situation.verdicts(region), from.heldBp())
+                        .or(() -> awaited.map(
+                                edge -> keeps + " until the next probe of " + edge + ", which comes before an origin ("
+                                        + edge.verdict().proof().sentence(edge.cdn(), from.cdn()) + ")"))
+                        .or(() -> excluded(failing)
+                                .map(other -> keeps + ": " + other + " works, but is drained or excluded"))
+                        .or(() -> Optional.of(keeps + ": no other target is clearly better")));
     }
 
     /** A target that would serve the users better, but may not take any. */
-    private Optional<CdnId> excluded(Verdict failing) {
-        return situation
-                .cdns()
-                .filter(cdn -> situation.drain(region, cdn).isPresent()
-                        || situation.barred(cdn).isPresent())
-                .filter(cdn -> TargetComparison.clearlyBetter(failing, verdict(cdn)))
+    private Optional<Target> excluded(Verdict failing) {
+        return targets()
+                .filter(other -> other.drained() || other.barred().isPresent())
+                .filter(other -> TargetComparison.clearlyBetter(failing, other.verdict()))
                 .findFirst();
     }
 
     /** Whether a working edge lacks only its proof, and its next probe may still bring that. */
-    private boolean awaitsProbe(Verdict failing, CdnId cdn) {
+    private boolean awaitsProbe(Verdict failing, Target other) {
         DetectSpec detect = situation.name().detect();
-        return now.isBefore(failing.since().plus(detect.interval()).plus(detect.timeout()))
-                && situation.edge(cdn)
-                && !now.isBefore(mayReturnFrom(cdn))
-                && TargetComparison.unproven(failing, verdict(cdn));
+        return !situation.reached(failing.since().plus(detect.interval()).plus(detect.timeout()))
+                && other.edge()
+                && situation.reached(mayReturnFrom(other))
+                && TargetComparison.unproven(failing, other.verdict());
     }
 
     /**
      * An unproven edge that comes before a proven origin. The origin waits for the edge's next probe: otherwise the
      * order in which reports arrive would decide whether users bypass all CDNs.
      */
-    private Optional<CdnId> awaitedEdge(List<List<CdnId>> order, Predicate<CdnId> unproven) {
+    private Optional<Target> awaitedEdge(List<List<CdnId>> order, Predicate<Target> unproven) {
         List<List<CdnId>> edges = order.stream()
-                .takeWhile(group -> group.stream().allMatch(situation::edge))
+                .takeWhile(group -> group.stream().map(this::target).allMatch(Target::edge))
                 .toList();
         return edges.size() == order.size()
                 ? Optional.empty()
-                : edges.stream().flatMap(List::stream).filter(unproven).findFirst();
+                : flat(edges).filter(unproven).findFirst();
     }
 
-    private Departure stays(CdnId cdn, String why) {
-        return new Departure(new Allocation.Users(region, Optional.of(cdn), heldBp(cdn), List.of()), why);
+    /**
+     * From when an edge that has failed may take users back: after it has worked for one TTL, and after five
+     * minutes in any case. Two CDNs that fail alternately then do not push users back and forth. Users on a sorry page
+     * do not wait.
+     */
+    private Instant mayReturnFrom(Target target) {
+        boolean left = target.edge()
+                && target.standing().afterFault()
+                && target.weight() > 0
+                && targets().noneMatch(page -> page.sorryPage() && page.heldBp() > 0);
+        if (!left || !(target.state() instanceof TargetState.Out out)) {
+            return Instant.MIN;
+        }
+        Instant rested = out.since().plus(JUST_LEFT);
+        Instant works = target.verdict().sameUseSince().plus(situation.name().ttl());
+        return target.usable() && works.isBefore(rested) ? works : rested;
     }
+
+    /**
+     * Until when users wait on a failing edge, because every other edge failed recently too: users may not go back to
+     * it yet, or the fault is younger than one TTL and the other edge has been healthy for less than five minutes. A
+     * short fault would be over before users follow a DNS change. Empty when users need not wait, or no other edge
+     * works.
+     */
+    private Optional<Instant> waitsForOthers(Target failing) {
+        Instant lasts = failing.verdict().since().plus(situation.name().ttl());
+        return targets()
+                .filter(other -> other.edge() && other.usable() && !other.drained())
+                .map(other -> {
+                    Instant from = mayReturnFrom(other);
+                    return worksAgain(other) || from.isAfter(lasts) ? from : lasts;
+                })
+                .min(Instant::compareTo)
+                .filter(until -> !situation.reached(until));
+    }
+
+    /** Whether it has not failed for five minutes if users left it after a fault. */
+    private boolean worksAgain(Target target) {
+        return !target.standing().afterFault()
+                || !(target.state() instanceof TargetState.Out out)
+                || out.cleanSince()
+                        .filter(clean -> situation.reached(clean.plus(JUST_LEFT)))
+                        .isPresent();
+    }
+
+    /** Whether a target has failed for as long as this sorry page requires. */
+    private boolean sorryPageDue(Target page, Verdict failing) {
+        return page.sorryPage()
+                && failsNearlyAlways(failing)
+                && situation.reached(failing.since().plus(page.spec().sorryAfter()));
+    }
+
+    /** A target may be UNHEALTHY while it still answers many requests. */
+    private static boolean failsNearlyAlways(Verdict failing) {
+        ProbeCounts present = failing.evidence().present();
+        return present.probes() == 0 || present.ratio() >= NEARLY_ALL;
+    }
+
+    /** Whether a target that users could go to is not proven to work yet. */
+    private boolean awaitsProof() {
+        return targets()
+                .filter(from -> from.heldBp() > 0 && from.unhealthy())
+                .anyMatch(from -> targets().anyMatch(to -> TargetComparison.unproven(from.verdict(), to.verdict())));
+    }
+
+    // ---- drains, and CDNs that are no longer targets
 
     /** Users of drained targets. A drain needs no quorum, but no users are sent to a target that is known to fail. */
     List<Departure> drains() {
-        List<Departure> all = new ArrayList<>();
-        situation
-                .cdns()
-                .filter(cdn -> heldBp(cdn) > 0 && situation.drain(region, cdn).isPresent() && !lastResort(cdn))
-                .forEach(cdn -> leave(
-                        all,
-                        cdn,
-                        heldBp(cdn),
-                        Allocation.without(withoutProbes(), to -> awaitsVerdict(cdn, to)),
-                        cdn + " is drained, but keeps " + Shares.percent(heldBp(cdn))
-                                + ": no other target may take users"));
-        return all;
+        return each(from -> from.drain()
+                .filter(drain -> !from.lastResort())
+                .flatMap(drain -> leave(
+                        from,
+                        from.heldBp(),
+                        ranked(to -> withoutProbes(to) && !awaitsVerdict(drain, to)),
+                        () -> Optional.of(from + " is drained, but keeps " + Shares.percent(from.heldBp())
+                                + ": no other target may take users"))));
     }
 
     /**
      * Whether a drain waits for the verdict on a target, which has been UNKNOWN only since the drain began. The target may be new, or
      * its fault may be the reason why the users are still here.
      */
-    private boolean awaitsVerdict(CdnId drained, CdnId to) {
-        Intervention.Drain drain = situation.drain(region, drained).orElseThrow();
-        return verdict(to).state() == Verdict.State.UNKNOWN
-                && verdict(to).since().isAfter(drain.claim().since());
+    private static boolean awaitsVerdict(Intervention.Drain drain, Target to) {
+        return to.is(Verdict.State.UNKNOWN)
+                && to.verdict().since().isAfter(drain.claim().since());
     }
 
-    /** Targets that may take users whom an operator or a new configuration moves. */
-    List<List<CdnId>> withoutProbes() {
-        return ranked(to -> !situation.sorryPage(to) && verdict(to).state() != Verdict.State.UNHEALTHY);
+    /** Whether a target may take users whom an operator or a new configuration moves. */
+    private static boolean withoutProbes(Target to) {
+        return !to.sorryPage() && !to.unhealthy();
     }
 
     /**
@@ -199,18 +265,17 @@ final class Departures {
      * hold-down, and a sorry page if no edge does. Empty when all of them fail or are drained.
      */
     List<List<CdnId>> forRemoved() {
-        Predicate<CdnId> works = to -> !situation.sorryPage(to) && usable(to);
-        List<List<CdnId>> known = Stream.concat(
-                        ranked(works.and(to -> situation.rested(region, to))).stream(),
-                        ranked(works.and(to -> !situation.rested(region, to))).stream())
-                .toList();
-        List<List<CdnId>> to = known.isEmpty() ? withoutProbes() : known;
-        boolean edges = to.stream().flatMap(List::stream).anyMatch(situation::edge);
+        Predicate<Target> works = to -> !to.sorryPage() && to.usable();
+        List<List<CdnId>> to = new ArrayList<>(ranked(works.and(Target::rested)));
+        to.addAll(ranked(works.and(other -> !other.rested())));
+        if (to.isEmpty()) {
+            to.addAll(ranked(Departures::withoutProbes));
+        }
         // Otherwise all of them would go to an origin, whatever it can carry.
-        return edges || to.isEmpty()
-                ? to
-                : Stream.concat(to.stream(), ranked(situation::sorryPage).stream())
-                        .toList();
+        if (!to.isEmpty() && flat(to).noneMatch(Target::edge)) {
+            to.addAll(ranked(Target::sorryPage));
+        }
+        return to;
     }
 
     /**
@@ -219,20 +284,16 @@ final class Departures {
      */
     List<CdnId> whenAllFail() {
         boolean dead = situation
-                .cdns()
-                .allMatch(cdn -> situation.sorryPage(cdn)
-                        || (verdict(cdn).state().fails()
-                                && verdict(cdn).evidence().last().ratio() >= NEARLY_ALL));
-        List<CdnId> pages = situation
-                .cdns()
-                .filter(page -> dead && situation.sorryPage(page))
-                .toList();
-        List<CdnId> probed =
-                situation.cdns().filter(cdn -> !situation.sorryPage(cdn)).toList();
-        List<CdnId> open =
-                probed.stream().filter(cdn -> situation.barred(cdn).isEmpty()).toList();
-        return !pages.isEmpty() ? pages : open.isEmpty() ? probed : open;
+                .probed(region)
+                .map(Target::verdict)
+                .allMatch(verdict ->
+                        verdict.state().fails() && verdict.evidence().last().ratio() >= NEARLY_ALL);
+        List<CdnId> pages = cdns(page -> dead && page.sorryPage());
+        List<CdnId> open = cdns(to -> !to.sorryPage() && to.barred().isEmpty());
+        return !pages.isEmpty() ? pages : open.isEmpty() ? cdns(to -> !to.sorryPage()) : open;
     }
+
+    // ---- full targets
 
     /** Which of the healthy edges that users have left may take users of a full target. */
     enum Recovered {
@@ -244,55 +305,48 @@ final class Departures {
         IF_APPROVED
     }
 
-    /** Targets for the users of a full one. */
+    /** Targets for the users of a full one. Empty when a pin keeps them there, or when it does not work. */
     List<List<CdnId>> insteadOf(CdnId full, Recovered recovered) {
-        return ranked(to -> !to.equals(full)
-                && !situation.sorryPage(to)
-                && verdict(to).state() == Verdict.State.HEALTHY
-                && !now.isBefore(mayReturnFrom(to))
+        if (situation.pinned(region) || !target(full).usable()) {
+            return List.of();
+        }
+        boolean approved =
+                recovered == Recovered.IF_APPROVED || situation.failback().mode() != FailbackSpec.Mode.MANUAL;
+        return ranked(to -> !to.cdn().equals(full)
+                && !to.sorryPage()
+                && to.healthy()
+                && situation.reached(mayReturnFrom(to))
                 && (recovered == Recovered.ANY
-                        || situation.in(region, to)
-                        || (returns.open()
-                                && (recovered == Recovered.IF_APPROVED
-                                        || failback().mode() != FailbackSpec.Mode.MANUAL)
-                                && (situation.rested(region, to) || worksAgain(to)))));
+                        || to.in()
+                        || (approved && to.returns().open() && (to.rested() || worksAgain(to)))));
     }
 
-    /** Whether it has not failed for five minutes if users left it after a fault. */
-    private boolean worksAgain(CdnId cdn) {
-        return !situation.standing(region, cdn).afterFault()
-                || !(situation.state(region, cdn) instanceof TargetState.Out out)
-                || out.cleanSince()
-                        .filter(clean -> !now.isBefore(clean.plus(JUST_LEFT)))
-                        .isPresent();
-    }
+    // ---- partial moves
 
     /** Part of the users of each target that fails partly or whose contract ends, if others serve them better. */
     List<Departure> reliefs() {
-        boolean due = returns.reliefDue();
-        List<Departure> all = new ArrayList<>();
-        situation
-                .cdns()
-                .filter(cdn -> heldBp(cdn) > 0 && due && !situation.sorryPage(cdn))
-                .forEach(cdn -> {
-                    boolean ending = situation.ending(cdn);
-                    if (ending || gains(region, cdn) || joins(cdn)) {
-                        int most = ending ? endingBp(cdn) : reducedBp(cdn);
-                        List<List<CdnId>> to = ranked(
-                                other -> returns.mayRelieve(region, cdn, other)
-                                        && usable(other)
-                                        && situation.edge(other)
-                                        && !(verdict(cdn).slowOnly()
-                                                && SignalGate.errors(situation, other)
-                                                        .isPresent())
-                                        && (ending
-                                                || TargetComparison.gains(verdict(cdn), verdict(other))
-                                                || TargetComparison.likelyGain(verdict(cdn), verdict(other))),
-                                this::takesByWeight);
-                        leave(all, cdn, heldBp(cdn) - most, to, "");
-                    }
-                });
-        return all;
+        return reliefDue() ? each(this::relief) : List.of();
+    }
+
+    /** Whether the pause since the last partial move has passed. All regions and CDNs share it. */
+    private boolean reliefDue() {
+        return !situation.anyState(
+                state -> state instanceof TargetState.Eased last && situation.justStepped(last.steppedAt()));
+    }
+
+    private Optional<Departure> relief(Target from) {
+        if (from.sorryPage() || !(from.ending() || gains(from) || joins(from))) {
+            return Optional.empty();
+        }
+        List<List<CdnId>> to = ranked(
+                other -> alternative(from, other)
+                        && !(from.verdict().slowOnly()
+                                && SignalGate.errors(other).isPresent())
+                        && (from.ending()
+                                || TargetComparison.gains(from.verdict(), other.verdict())
+                                || TargetComparison.likelyGain(from.verdict(), other.verdict())),
+                Departures::takesByWeight);
+        return leave(from, from.heldBp() - (from.ending() ? endingBp(from) : reducedBp(from)), to, Optional::empty);
     }
 
     /**
@@ -300,158 +354,13 @@ final class Departures {
      * next step of its return would move many of them again. One that they left because it is slow is not: they would leave it
      * again.
      */
-    private boolean takesByWeight(CdnId cdn) {
-        return situation.in(region, cdn) || (situation.rested(region, cdn) && returns.allowed(region, cdn));
-    }
-
-    private void leave(List<Departure> all, CdnId cdn, int bp, List<List<CdnId>> ranked, String stays) {
-        List<List<CdnId>> to = Allocation.without(ranked, cdn::equals);
-        if (bp > 0 && (!to.isEmpty() || !stays.isEmpty())) {
-            all.add(new Departure(new Allocation.Users(region, Optional.of(cdn), bp, to), to.isEmpty() ? stays : ""));
-        }
-    }
-
-    /**
-     * Targets that may take users, the best first: those with users by their weights, standbys, recovered edges that
-     * users have not returned to yet, an origin, and the sorry page last.
-     */
-    List<List<CdnId>> ranked(Predicate<CdnId> may) {
-        return ranked(
-                may,
-                cdn -> situation.in(region, cdn)
-                        || (situation.state(region, cdn) instanceof TargetState.Returning
-                                && verdict(cdn).state() == Verdict.State.HEALTHY));
-    }
-
-    private List<List<CdnId>> ranked(Predicate<CdnId> may, Predicate<CdnId> inUse) {
-        List<CdnId> byWeight = new ArrayList<>();
-        TreeMap<Integer, CdnId> others = new TreeMap<>();
-        situation.cdns().filter(may).forEach(cdn -> {
-            boolean drained = situation.drain(region, cdn).isPresent();
-            if (refused.test(cdn) || situation.barred(cdn).isPresent() || (drained && !lastResort(cdn))) {
-                return;
-            }
-            int rank = drained ? LAST : rank(cdn, inUse.test(cdn) && !situation.ending(cdn));
-            if (rank == 0) {
-                byWeight.add(cdn);
-            } else {
-                others.put(
-                        rank * situation.name().targets().size()
-                                + situation.name().fallbackOrder().indexOf(cdn),
-                        cdn);
-            }
-        });
-        List<List<CdnId>> groups = new ArrayList<>();
-        if (!byWeight.isEmpty()) {
-            groups.add(byWeight);
-        }
-        others.values().forEach(cdn -> groups.add(List.of(cdn)));
-        return groups;
-    }
-
-    private static final int LAST = 4;
-
-    private int rank(CdnId cdn, boolean in) {
-        if (in && situation.weight(region, cdn) > 0 && !situation.sorryPage(cdn)) {
-            return 0;
-        }
-        return switch (situation.cdn(cdn).kind()) {
-            case EDGE -> in ? 1 : verdict(cdn).state() == Verdict.State.HEALTHY && !situation.ending(cdn) ? 2 : LAST;
-            case ORIGIN -> 3;
-            case STATIC -> LAST + 1;
-        };
-    }
-
-    /**
-     * From when an edge that has failed may take users back: after it has worked for one TTL, and after five
-     * minutes in any case. Two CDNs that fail alternately then do not push users back and forth. Users on a sorry page
-     * do not wait.
-     */
-    private Instant mayReturnFrom(CdnId cdn) {
-        boolean left = situation.edge(cdn)
-                && situation.standing(region, cdn).afterFault()
-                && situation.weight(region, cdn) > 0
-                && situation.cdns().noneMatch(page -> situation.sorryPage(page) && heldBp(page) > 0);
-        if (!left || !(situation.state(region, cdn) instanceof TargetState.Out out)) {
-            return Instant.MIN;
-        }
-        Instant rested = out.since().plus(JUST_LEFT);
-        Instant works = verdict(cdn).sameUseSince().plus(situation.name().ttl());
-        return usable(cdn) && works.isBefore(rested) ? works : rested;
-    }
-
-    /**
-     * Until when users wait on a failing edge, because every other edge failed recently too: users may not go back to
-     * it yet, or the fault is younger than one TTL and the other edge has been healthy for less than five minutes. A
-     * short fault would be over before users follow a DNS change. Empty when users need not wait, or no other edge
-     * works.
-     */
-    private Optional<Instant> waitsForOthers(Verdict failing) {
-        return situation
-                .cdns()
-                .filter(other -> !other.equals(failing.target().cdn()) && situation.edge(other) && usable(other))
-                .filter(other -> situation.drain(region, other).isEmpty())
-                .map(other -> {
-                    Instant from = mayReturnFrom(other);
-                    Instant lasts = !worksAgain(other)
-                            ? failing.since().plus(situation.name().ttl())
-                            : Instant.MIN;
-                    return from.isAfter(lasts) ? from : lasts;
-                })
-                .min(Instant::compareTo)
-                .filter(until -> until.isAfter(now));
-    }
-
-    /** Whether a target has failed for as long as this sorry page requires. */
-    private boolean sorryPageDue(CdnId page, Verdict failing) {
-        return situation.sorryPage(page)
-                && failsNearlyAlways(failing)
-                && !now.isBefore(failing.since().plus(situation.cdn(page).sorryAfter()));
-    }
-
-    /** A target may be UNHEALTHY while it still answers many requests. */
-    private static boolean failsNearlyAlways(Verdict verdict) {
-        ProbeCounts present = verdict.evidence().present();
-        return verdict.state().fails() && (present.probes() == 0 || present.ratio() >= NEARLY_ALL);
-    }
-
-    /** Whether a target that users could go to is not proven to work yet. */
-    private boolean awaitsProof() {
-        return situation
-                .cdns()
-                .filter(cdn -> heldBp(cdn) > 0 && verdict(cdn).state() == Verdict.State.UNHEALTHY)
-                .anyMatch(cdn -> situation.cdns().anyMatch(to -> TargetComparison.unproven(verdict(cdn), verdict(to))));
-    }
-
-    /**
-     * Whether a drained CDN may keep or get users as a last resort: every drain of it allows that, the CDN is healthy,
-     * and every edge that is not drained is unhealthy, one of them only since the drain began. The operator knew about
-     * those that were unhealthy before.
-     */
-    boolean lastResort(CdnId drained) {
-        Optional<Intervention.Drain> newest = situation
-                .drain(region, drained)
-                .filter(any -> situation.interventions().active().stream()
-                        .filter(Intervention.Drain.class::isInstance)
-                        .map(Intervention.Drain.class::cast)
-                        .filter(drain -> drain.covers(situation.name().name(), region, drained))
-                        .allMatch(Intervention.Drain::lastResort));
-        List<Verdict> others = situation
-                .cdns()
-                .filter(cdn ->
-                        situation.edge(cdn) && situation.drain(region, cdn).isEmpty())
-                .map(this::verdict)
-                .toList();
-        return newest.isPresent()
-                && verdict(drained).state() == Verdict.State.HEALTHY
-                && others.stream().allMatch(verdict -> verdict.state() == Verdict.State.UNHEALTHY)
-                && others.stream().anyMatch(verdict -> !situation.targetStates().failedBefore(verdict, newest.get()));
+    private static boolean takesByWeight(Target to) {
+        return to.in() || (to.rested() && to.returns().open() && !to.returns().asksFirst());
     }
 
     /** The largest share of a CDN whose contract ends. */
-    private int endingBp(CdnId cdn) {
-        boolean steps = situation.division() == ShareDivision.WEIGHTS && situation.weight(region, cdn) > 0;
-        return steps ? Math.max(0, heldBp(cdn) - failback().stepMaxBp()) : 0;
+    private int endingBp(Target from) {
+        return inSteps(from) ? Math.max(0, from.heldBp() - situation.failback().stepMaxBp()) : 0;
     }
 
     /**
@@ -459,60 +368,97 @@ final class Departures {
      * requests fail. Each step may move twice the share moved so far: the other CDN has carried that, and is still
      * better. Without a share to divide, all users leave when many requests fail, and none before.
      */
-    private int reducedBp(CdnId cdn) {
-        boolean large = alternatives(region, cdn).anyMatch(to -> TargetComparison.large(verdict(cdn), verdict(to)));
-        if (situation.division() == ShareDivision.ONE_OF || situation.weight(region, cdn) == 0) {
-            return large ? 0 : heldBp(cdn);
+    private int reducedBp(Target from) {
+        boolean large = anyAlternative(from, TargetComparison::large);
+        int held = from.heldBp();
+        if (!inSteps(from)) {
+            return large ? 0 : held;
         }
-        int configured = situation.configuredBp(region, cdn);
-        int step = Math.max(failback().stepMaxBp(), STEP_TIMES * (configured - heldBp(cdn)));
-        int least = large ? Math.min(failback().firstStepBp(), configured / 2) : configured / 2;
-        return Math.max(Math.min(least, heldBp(cdn)), heldBp(cdn) - step);
+        int configured = from.configuredBp();
+        int step = Math.max(situation.failback().stepMaxBp(), STEP_TIMES * (configured - held));
+        int least = large ? Math.min(situation.failback().firstStepBp(), configured / 2) : configured / 2;
+        return Math.max(Math.min(least, held), held - step);
     }
 
-    /**
-     * Whether a partial move helps. Requires a quorum for DEGRADED: the newest probes alone may come from one network.
-     */
-    private boolean gains(RegionId where, CdnId cdn) {
-        Verdict verdict = situation.verdict(where, cdn);
-        return verdict.state() == Verdict.State.DEGRADED
-                && alternatives(where, cdn)
-                        .anyMatch(to -> TargetComparison.gains(verdict, situation.verdict(where, to)));
+    private boolean inSteps(Target from) {
+        return !situation.oneAnswer() && from.weight() > 0;
+    }
+
+    /** Whether a partial move helps. Requires a quorum for DEGRADED: the newest probes alone may come from one network. */
+    private boolean gains(Target from) {
+        return from.is(Verdict.State.DEGRADED) && anyAlternative(from, TargetComparison::gains);
     }
 
     /**
      * Whether this region joins a step that another one takes for the same CDN. It needs less proof then, so that one
      * fault in many regions is handled in the same write.
      */
-    private boolean joins(CdnId cdn) {
-        return verdict(cdn).state() == Verdict.State.DEGRADED
-                && alternatives(region, cdn).anyMatch(to -> TargetComparison.likelyGain(verdict(cdn), verdict(to)))
-                && situation.regions().stream().anyMatch(other -> !other.equals(region) && gains(other, cdn));
+    private boolean joins(Target from) {
+        return from.is(Verdict.State.DEGRADED)
+                && anyAlternative(from, TargetComparison::likelyGain)
+                && situation.regions().stream().anyMatch(other -> gains(situation.target(other, from.cdn())));
     }
 
-    /** Edges that may take part of a share. */
-    private Stream<CdnId> alternatives(RegionId where, CdnId cdn) {
+    private boolean anyAlternative(Target from, BiPredicate<Verdict, Verdict> better) {
         return situation
-                .cdns()
-                .filter(to -> !to.equals(cdn)
-                        && situation.edge(to)
-                        && returns.mayRelieve(where, cdn, to)
-                        && situation.verdict(where, to).state().usable());
+                .targets(from.region())
+                .anyMatch(to -> alternative(from, to) && better.test(from.verdict(), to.verdict()));
     }
 
-    private FailbackSpec failback() {
-        return situation.name().failback();
+    /** Whether an edge may take part of the share of another target. */
+    private static boolean alternative(Target from, Target to) {
+        return !to.equals(from) && to.edge() && to.usable() && to.returns().mayRelieve(from);
     }
 
-    private boolean usable(CdnId cdn) {
-        return verdict(cdn).state().usable();
+    // ---- the order of targets
+
+    /**
+     * Targets that may take users, the best first: those with users by their weights, standbys, recovered edges that
+     * users have not returned to yet, an origin, and the sorry page last.
+     */
+    List<List<CdnId>> ranked(Predicate<Target> may) {
+        return ranked(may, to -> to.in() || (to.returning() && to.healthy()));
     }
 
-    private Verdict verdict(CdnId cdn) {
-        return situation.verdict(region, cdn);
+    private List<List<CdnId>> ranked(Predicate<Target> may, Predicate<Target> inUse) {
+        TreeMap<Integer, List<CdnId>> groups = new TreeMap<>();
+        targets()
+                .filter(may)
+                .filter(to -> !refused.refuses(to) && to.barred().isEmpty() && (!to.drained() || to.lastResort()))
+                .forEach(to -> {
+                    int rank = to.drained() ? LAST : rank(to, inUse.test(to) && !to.ending());
+                    // Only the first rank is divided by weight.
+                    int place = rank == 0 ? 0 : situation.name().fallbackOrder().indexOf(to.cdn());
+                    groups.computeIfAbsent(rank * situation.name().targets().size() + place, added -> new ArrayList<>())
+                            .add(to.cdn());
+                });
+        return List.copyOf(groups.values());
     }
 
-    private int heldBp(CdnId cdn) {
-        return situation.publishedBp(region, cdn);
+    private static int rank(Target to, boolean in) {
+        if (in && to.weight() > 0 && !to.sorryPage()) {
+            return 0;
+        }
+        return switch (to.spec().kind()) {
+            case EDGE -> in ? 1 : to.healthy() && !to.ending() ? 2 : LAST;
+            case ORIGIN -> 3;
+            case STATIC -> LAST + 1;
+        };
+    }
+
+    private Target target(CdnId cdn) {
+        return situation.target(region, cdn);
+    }
+
+    private Stream<Target> targets() {
+        return situation.targets(region);
+    }
+
+    private List<CdnId> cdns(Predicate<Target> which) {
+        return targets().filter(which).map(Target::cdn).toList();
+    }
+
+    private Stream<Target> flat(List<List<CdnId>> groups) {
+        return groups.stream().flatMap(List::stream).map(this::target);
     }
 }

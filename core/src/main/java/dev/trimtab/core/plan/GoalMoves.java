@@ -14,12 +14,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
+import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,9 +35,11 @@ final class GoalMoves {
     /** Differences by rounding are no reason for a write. */
     private static final int ROUNDING_BP = 10;
 
+    private static final String ASKS_FIRST = ", waiting for an operator's approval to begin (failback mode manual)";
+
     private final Situation situation;
     private final CapacityLimits limits;
-    private final ReturnConditions returns;
+    private final FailbackSpec failback;
     private final BiConsumer<RegionId, String> notes;
     private @Nullable GoalShares goal;
 
@@ -46,7 +47,7 @@ final class GoalMoves {
     GoalMoves(Situation situation, CapacityLimits limits, BiConsumer<RegionId, String> notes) {
         this.situation = situation;
         this.limits = limits;
-        this.returns = new ReturnConditions(situation);
+        this.failback = situation.failback();
         this.notes = notes;
     }
 
@@ -68,13 +69,9 @@ final class GoalMoves {
         // While users of a target are away, the shares of the others follow with its return. It may have too many
         // itself: after a pin.
         boolean returning = returning();
-        Plan byWeight = goal().from(
-                        same,
-                        Shares.WHOLE,
-                        (region, cdn) -> refused.refuses(region, cdn) || returning
-                                ? 0
-                                : Math.min(mayGain(region, cdn), trustedBp(region, cdn)),
-                        (region, cdn) -> mayLeave(region, cdn) && !(situation.in(region, cdn) && away(region)));
+        ToIntFunction<Target> most = to -> refused.refuses(to) || returning ? 0 : Math.min(mayGain(to), trustedBp(to));
+        Plan byWeight =
+                goal().from(same, Shares.WHOLE, most, from -> from.usable() && !(from.in() && away(from.region())));
         noteSignals();
         double part = part(same, byWeight);
         Plan weighted = same.toward(byWeight, part);
@@ -85,7 +82,7 @@ final class GoalMoves {
         Predicate<Plan> worthAWrite = plan -> same.shares().keySet().stream()
                 .anyMatch(region -> !small(region, same.in(region), plan.in(region), limited));
         Plan allowed = relieved(refused, weighted, Recovered.ALLOWED);
-        Plan offered = failback().mode() == FailbackSpec.Mode.MANUAL
+        Plan offered = failback.mode() == FailbackSpec.Mode.MANUAL
                 ? same.inWholeParts(relieved(refused, weighted, Recovered.IF_APPROVED))
                 : allowed;
         boolean asks = !worthAWrite.test(allowed) && worthAWrite.test(offered);
@@ -95,8 +92,7 @@ final class GoalMoves {
                 if (plan.in(region).of(limit.cdn()) < same.in(region).of(limit.cdn())) {
                     notes.accept(
                             region,
-                            limit.cdn() + " had more users than it can serve: " + limit
-                                    + (asks ? ReturnConditions.ASKS_FIRST : ""));
+                            limit.cdn() + " had more users than it can serve: " + limit + (asks ? ASKS_FIRST : ""));
                 }
             }
         }
@@ -107,41 +103,31 @@ final class GoalMoves {
      * The largest share that a rebalancing gives a target now. A return has proven only the configured share. So while another
      * failure would be a relapse, it gets the users of targets that are out in steps, too.
      */
-    private int trustedBp(RegionId region, CdnId cdn) {
+    private int trustedBp(Target to) {
         if (situation.targetStates().allIn()
-                || situation.division() == ShareDivision.ONE_OF
-                || !situation.standing(region, cdn).relapses().justBack(failback(), situation.now())) {
+                || situation.oneAnswer()
+                || !to.standing().relapses().justBack(failback, situation.now())) {
             return Shares.WHOLE;
         }
         boolean pauses = situation
                 .changed()
-                .filter(last -> returns.justStepped(last.at()))
+                .filter(last -> situation.justStepped(last.at()))
                 .isPresent();
-        int step = pauses ? 0 : failback().stepMaxBp();
-        return Math.max(situation.configuredBp(region, cdn), situation.publishedBp(region, cdn) + step);
+        return Math.max(to.configuredBp(), to.heldBp() + (pauses ? 0 : failback.stepMaxBp()));
     }
 
     /** Notes the targets in use that signals keep from getting more users. */
     private void noteSignals() {
-        situation
-                .cdns()
-                .forEach(cdn -> SignalGate.holds(situation, cdn)
-                        .ifPresent(why -> situation.regions().stream()
-                                .filter(region -> inUse(region, cdn)
-                                        && !stranded(region)
-                                        && goal().plan().in(region).of(cdn)
-                                                > situation.publishedBp(region, cdn) + ROUNDING_BP)
-                                .forEach(region -> notes.accept(region, cdn + " gets no more users because " + why))));
+        situation.regions().stream()
+                .flatMap(situation::targets)
+                .filter(to -> to.in() && to.healthy() && to.shareIn(goal().plan()) > to.heldBp() + ROUNDING_BP)
+                .forEach(to -> signal(to)
+                        .ifPresent(why -> notes.accept(to.region(), to + " gets no more users because " + why)));
     }
 
     /** Whether there is a target to which users may come back later. */
     private boolean away(RegionId region) {
-        return situation
-                .cdns()
-                .anyMatch(cdn -> !situation.sorryPage(cdn)
-                        && !situation.in(region, cdn)
-                        && !situation.ending(cdn)
-                        && situation.verdict(region, cdn).state() != Verdict.State.UNHEALTHY);
+        return situation.probed(region).anyMatch(target -> !target.in() && !target.ending() && !target.unhealthy());
     }
 
     /** Targets above their limits give up as many users as they must, as far as others have room for them. */
@@ -152,9 +138,7 @@ final class GoalMoves {
             full = full.with(limit);
         }
         Plan best = plan;
-        for (int more = situation.division() == ShareDivision.ONE_OF ? 10 : 0;
-                more <= 10 && excess(exceeded, best) > 0;
-                more++) {
+        for (int more = situation.oneAnswer() ? 10 : 0; more <= 10 && excess(exceeded, best) > 0; more++) {
             TreeMap<TargetStates.Key, Allocation.Users> leaving = new TreeMap<>();
             for (CapacityLimits.Limit limit : exceeded) {
                 double part = Math.min(1, limits.excess(limit, plan) + more / 10.0);
@@ -185,7 +169,7 @@ final class GoalMoves {
 
     /** Whether a difference from the weights is too small for a write of its own. */
     private boolean small(RegionId region, Shares before, Shares after, boolean limited) {
-        int least = limited ? Math.min(CHANGE_MIN_BP, failback().stepMaxBp()) : ROUNDING_BP;
+        int least = limited ? Math.min(CHANGE_MIN_BP, failback.stepMaxBp()) : ROUNDING_BP;
         return before.equals(after)
                 || (limited && situation.justChanged(Why.REBALANCE))
                 || (before.movedTo(after) < least
@@ -199,20 +183,22 @@ final class GoalMoves {
 
     /** Whether a return is under way in any region. Its next step also brings the other shares to their weights: one write, not two. */
     private boolean returning() {
-        Duration soon = failback().stepEvery().multipliedBy(2);
-        return situation.targetStates().byRegionAndCdn().values().stream()
-                .anyMatch(standing -> standing.state() instanceof TargetState.Returning under
-                        && situation.now().isBefore(under.steppedAt().plus(soon)));
+        Duration soon = failback.stepEvery().multipliedBy(2);
+        return situation.anyState(state -> state instanceof TargetState.Returning under
+                && !situation.reached(under.steppedAt().plus(soon)));
     }
 
     /** The largest share of a target without a return. A standby gets more only in a failover. */
-    private int mayGain(RegionId region, CdnId cdn) {
-        if (!inUse(region, cdn) || (SignalGate.holds(situation, cdn).isPresent() && !stranded(region))) {
+    private int mayGain(Target to) {
+        if (!to.in() || !to.healthy() || signal(to).isPresent()) {
             return 0;
         }
-        return situation.weight(region, cdn) > 0
-                ? Shares.WHOLE
-                : situation.cdn(cdn).warmBp();
+        return to.weight() > 0 ? Shares.WHOLE : to.spec().warmBp();
+    }
+
+    /** Why signals keep a target in use from getting more users. */
+    private Optional<String> signal(Target to) {
+        return SignalGate.holds(to).filter(why -> !stranded(to.region()));
     }
 
     /**
@@ -220,28 +206,8 @@ final class GoalMoves {
      * say: the same signals may have stopped the drill.
      */
     private boolean stranded(RegionId region) {
-        return situation
-                        .cdns()
-                        .allMatch(cdn -> situation.sorryPage(cdn)
-                                || situation.weight(region, cdn) == 0
-                                || situation.in(region, cdn))
-                && situation
-                        .cdns()
-                        .anyMatch(cdn -> situation.weight(region, cdn) == 0
-                                && situation.publishedBp(region, cdn)
-                                        > situation.cdn(cdn).warmBp());
-    }
-
-    private boolean inUse(RegionId region, CdnId cdn) {
-        return situation.in(region, cdn) && healthy(region, cdn);
-    }
-
-    private boolean healthy(RegionId region, CdnId cdn) {
-        return situation.verdict(region, cdn).state() == Verdict.State.HEALTHY;
-    }
-
-    private boolean mayLeave(RegionId region, CdnId cdn) {
-        return situation.verdict(region, cdn).state().usable();
+        return situation.probed(region).allMatch(target -> target.weight() == 0 || target.in())
+                && situation.targets(region).anyMatch(Target::standsIn);
     }
 
     // ---- CDNs that are no longer targets
@@ -272,8 +238,8 @@ final class GoalMoves {
 
     /** These users cannot stay. So a target or region that is refused still comes before targets that fail. */
     private List<List<CdnId>> forRemoved(RegionId region, Refused refused) {
-        Departures all = new Departures(situation, region, cdn -> false);
-        List<List<CdnId>> allowed = new Departures(situation, region, cdn -> refused.refuses(region, cdn)).forRemoved();
+        Departures all = new Departures(situation, region, Refused.NOTHING);
+        List<List<CdnId>> allowed = new Departures(situation, region, refused).forRemoved();
         List<List<CdnId>> to = allowed.isEmpty() ? all.forRemoved() : allowed;
         return to.isEmpty() ? List.of(all.whenAllFail()) : to;
     }
@@ -284,17 +250,16 @@ final class GoalMoves {
      * does capacity that will never be there.
      */
     private Optional<Proposal> removed(Plan same, Plan without) {
-        List<RegionId> silent =
-                situation.regions().stream().filter(this::withoutReports).toList();
+        boolean allSilent = situation.regions().stream().allMatch(this::withoutReports);
         boolean waits = false;
         for (RegionId region : situation.regions()) {
-            boolean reports = !silent.contains(region)
-                    || silent.size() == situation.regions().size();
-            Optional<CdnId> unknown = reports ? situation.withoutVerdict(region) : Optional.empty();
-            unknown.ifPresent(cdn -> noteRemoved(same, region, "until " + cdn + " has a verdict"));
-            boolean last = reports
-                    && !situation.removed(same.in(region)).isEmpty()
-                    && new Departures(situation, region, cdn -> false)
+            if (withoutReports(region) && !allSilent) {
+                continue;
+            }
+            Optional<Target> unknown = situation.withoutVerdict(region);
+            unknown.ifPresent(target -> noteRemoved(same, region, "until " + target + " has a verdict"));
+            boolean last = !situation.removed(same.in(region)).isEmpty()
+                    && new Departures(situation, region, Refused.NOTHING)
                             .forRemoved()
                             .isEmpty();
             if (last) {
@@ -317,12 +282,7 @@ final class GoalMoves {
 
     /** Whether there may be more room later. */
     private boolean hasTrouble(RegionId region) {
-        return situation
-                .cdns()
-                .anyMatch(cdn -> !situation.sorryPage(cdn)
-                        && (!healthy(region, cdn)
-                                || !situation.rested(region, cdn)
-                                || situation.drain(region, cdn).isPresent()));
+        return situation.probed(region).anyMatch(target -> !target.healthy() || !target.rested() || target.drained());
     }
 
     private void noteRemoved(Plan same, RegionId region, String until) {
@@ -334,10 +294,7 @@ final class GoalMoves {
     }
 
     private boolean withoutReports(RegionId region) {
-        return situation
-                .cdns()
-                .allMatch(cdn -> situation.sorryPage(cdn)
-                        || situation.verdict(region, cdn).state() == Verdict.State.UNKNOWN);
+        return situation.probed(region).allMatch(target -> target.is(Verdict.State.UNKNOWN));
     }
 
     private boolean gatesMayOpen() {
@@ -349,163 +306,128 @@ final class GoalMoves {
     // ---- returns
 
     Optional<Proposal> returned(Refused refused) {
-        // With manual failback, a return that an operator approved does not wait for the approval of another one.
-        SortedMap<TargetStates.Key, Integer> begun = steps(refused, false);
-        boolean manual = failback().mode() == FailbackSpec.Mode.MANUAL;
-        SortedMap<TargetStates.Key, Integer> steps = manual && !begun.isEmpty() ? begun : steps(refused, true);
-        if (steps.isEmpty()) {
+        List<Target> growing = growing(refused);
+        if (growing.isEmpty()) {
             return Optional.empty();
         }
         // A full CDN gives up users in one region before it gets others back in the next that shares its capacity.
         for (CapacityLimits.Limit limit : limits.exceeded(situation.published())) {
-            Set<TargetStates.Key> held = limit.regions().stream()
-                    .map(region -> new TargetStates.Key(region, limit.cdn()))
-                    .filter(key -> steps.containsKey(key))
-                    .collect(Collectors.toSet());
+            List<Target> held = growing.stream()
+                    .filter(to ->
+                            to.cdn().equals(limit.cdn()) && limit.regions().contains(to.region()))
+                    .toList();
             if (!held.isEmpty()) {
                 return withoutFull(refused, limit, held);
             }
         }
-        boolean begins = steps.keySet().stream()
-                .anyMatch(key -> !(situation.state(key.region(), key.cdn()) instanceof TargetState.Returning));
+        boolean begins = !growing.stream().allMatch(Target::returning);
         Plan base = withoutRemoved(refused);
-        Plan next = goal().from(
-                        base,
-                        situation.division() == ShareDivision.ONE_OF
-                                ? Shares.WHOLE
-                                : situation.name().limits().returnPerChangeBp(),
-                        (region, cdn) -> refused.refuses(region, cdn)
-                                ? 0
-                                : steps.getOrDefault(new TargetStates.Key(region, cdn), mayGain(region, cdn)),
-                        this::mayLeave);
+        int allowed =
+                situation.oneAnswer() ? Shares.WHOLE : situation.name().limits().returnPerChangeBp();
+        ToIntFunction<Target> step = to -> growing.contains(to) ? step(to) : refused.refuses(to) ? 0 : mayGain(to);
+        Plan next = goal().from(base, allowed, step, Target::usable);
         int most = base.moved(next);
         CapacityLimits.Fit fit = limits.fit(
                 base,
                 next,
                 most <= CapacityLimits.TRICKLE_BP ? CapacityLimits.Use.HEADROOM : CapacityLimits.Use.NORMAL);
-        Optional<CapacityLimits.Limit> full = begins ? full(base, steps.keySet()) : Optional.empty();
-        double part = full.isPresent() ? 0 : returnedPart(most, fit.part());
-        if (part == 0) {
-            return full.or(fit::by).flatMap(by -> withoutFull(refused, by, steps.keySet()));
+        // A capacity does not make a step small.
+        boolean small = fit.part() < 1 && (situation.oneAnswer() || most * fit.part() < Math.min(MORE_BP, allowed));
+        Optional<CapacityLimits.Limit> full = (begins ? full(base, growing) : Optional.<CapacityLimits.Limit>empty())
+                .or(() -> fit.by().filter(by -> small));
+        if (full.isPresent()) {
+            return withoutFull(refused, full.get(), growing);
         }
-        Plan plan = base.toward(next, part);
+        Plan plan = base.toward(next, fit.part());
         int waiting = waiting(base);
         if (waiting > 0 && waiting(plan) > waiting - MORE_BP) {
-            steps.keySet()
-                    .forEach(key -> notes.accept(
-                            key.region(), "a return waits until users have left a failing target or a sorry page"));
+            note(growing, to -> "a return waits until users have left a failing target or a sorry page");
             return Optional.empty();
         }
-        steps.keySet()
-                .forEach(key -> notes.accept(
-                        key.region(),
-                        key.cdn() + " returns in steps, this step to "
-                                + Shares.percent(plan.in(key.region()).of(key.cdn())) + " of "
-                                + Shares.percent(goal().plan().in(key.region()).of(key.cdn()))
-                                + (begins && manual ? ReturnConditions.ASKS_FIRST : "")));
+        String asks = begins && failback.mode() == FailbackSpec.Mode.MANUAL ? ASKS_FIRST : "";
+        note(
+                growing,
+                to -> to + " returns in steps, this step to " + Shares.percent(to.shareIn(plan)) + " of "
+                        + Shares.percent(to.shareIn(goal().plan())) + asks);
         return Proposal.of(situation, Why.RETURN, base, plan, begins);
     }
 
-    /** A return begins only if more than its first step has room; otherwise the limit that allows too little. */
-    private Optional<CapacityLimits.Limit> full(Plan base, Set<TargetStates.Key> returning) {
-        Plan whole = goal().from(
-                        base,
-                        Shares.WHOLE,
-                        (region, cdn) -> returning.contains(new TargetStates.Key(region, cdn)) ? Shares.WHOLE : 0,
-                        this::mayLeave);
-        int most = base.moved(whole);
-        CapacityLimits.Fit fit = limits.fit(base, whole, CapacityLimits.Use.DIRECT);
-        return fit.by().filter(by -> most * fit.part() < MORE_BP);
+    /** The targets that may take users back now. */
+    private List<Target> growing(Refused refused) {
+        List<Target> ready = situation.regions().stream()
+                .flatMap(situation::targets)
+                .filter(to -> !refused.refuses(to) && to.returns().mayGrow())
+                .toList();
+        Predicate<Target> room = to -> to.shareIn(goal().plan()) > to.heldBp();
+        // With manual failback, a return that an operator approved does not wait for the approval of another one.
+        List<Target> begun = ready.stream().filter(room.and(Target::returning)).toList();
+        if (failback.mode() == FailbackSpec.Mode.MANUAL && !begun.isEmpty()) {
+            return begun;
+        }
+        ready.stream()
+                .filter(to -> !room.test(to) && goal().limited() && !complete(to.region(), to.cdn()))
+                .forEach(to -> notes.accept(to.region(), "a return waits until " + to + " has capacity left"));
+        return ready.stream().filter(room).toList();
     }
 
-    /** Which part of a step may be taken: not a small one because of a capacity. */
-    private double returnedPart(int most, double fits) {
-        boolean small =
-                most * fits < Math.min(MORE_BP, situation.name().limits().returnPerChangeBp());
-        return fits < 1 && (small || situation.division() == ShareDivision.ONE_OF) ? 0 : fits;
+    /** The next share of a target whose users return. */
+    private int step(Target to) {
+        if (situation.oneAnswer()) {
+            return Shares.WHOLE;
+        }
+        boolean first = to.state() instanceof TargetState.Out && to.heldBp() < failback.firstStepBp();
+        return first ? failback.firstStepBp() : to.heldBp() + failback.stepMaxBp();
+    }
+
+    /** A return begins only if more than its first step has room; otherwise the limit that allows too little. */
+    private Optional<CapacityLimits.Limit> full(Plan base, List<Target> growing) {
+        Plan whole = goal().from(base, Shares.WHOLE, to -> growing.contains(to) ? Shares.WHOLE : 0, Target::usable);
+        CapacityLimits.Fit fit = limits.fit(base, whole, CapacityLimits.Use.DIRECT);
+        return fit.by().filter(by -> base.moved(whole) * fit.part() < MORE_BP);
     }
 
     /** How many users would have to stay on a failing target or a sorry page for lack of room, in basis points of all regions. */
     private int waiting(Plan plan) {
         Situation after = situation.after(plan);
-        List<Allocation.Users> leaving = new ArrayList<>();
-        for (RegionId region : situation.regions()) {
-            if (situation.pin(region).isEmpty()) {
-                new Departures(after, region, cdn -> false)
-                        .failovers()
-                        .forEach(departure -> leaving.add(departure.users()));
-            }
-        }
-        leaving.removeIf(users -> users.to().isEmpty());
-        return new Allocation(after, limits, plan)
-                .move(leaving).stream().mapToInt(Allocation.Users::bp).sum();
+        List<Allocation.Users> leaving = situation.regions().stream()
+                .filter(region -> !situation.pinned(region))
+                .flatMap(region -> new Departures(after, region, Refused.NOTHING).failovers().stream())
+                .map(Departures.Departure::users)
+                .filter(users -> !users.to().isEmpty())
+                .toList();
+        return Allocation.sum(new Allocation(after, limits, plan).move(leaving));
     }
 
     /** The returns without more users for a full target: they may free the room that it needs. */
-    private Optional<Proposal> withoutFull(
-            Refused refused, CapacityLimits.Limit full, Set<TargetStates.Key> returning) {
+    private Optional<Proposal> withoutFull(Refused refused, CapacityLimits.Limit full, List<Target> waiting) {
         Refused rest = refused.with(full);
         Optional<Proposal> others = rest.equals(refused) ? Optional.empty() : returned(rest);
-        returning.forEach(key -> notes.accept(key.region(), "a return waits for " + full));
+        note(waiting, to -> "a return waits for " + full);
         return others;
     }
 
-    /** The next share of each target that may take users back now. */
-    private SortedMap<TargetStates.Key, Integer> steps(Refused refused, boolean begin) {
-        TreeMap<TargetStates.Key, Integer> steps = new TreeMap<>();
-        for (RegionId region : situation.regions()) {
-            situation
-                    .cdns()
-                    .filter(cdn -> !refused.refuses(region, cdn) && returns.mayGrow(region, cdn, begin))
-                    .forEach(cdn -> {
-                        if (goal().plan().in(region).of(cdn) > situation.publishedBp(region, cdn)) {
-                            steps.put(new TargetStates.Key(region, cdn), step(region, cdn));
-                        } else if (begin && goal().limited() && !complete(region, cdn)) {
-                            notes.accept(region, "a return waits until " + cdn + " has capacity left");
-                        }
-                    });
-        }
-        return steps;
-    }
-
-    private int step(RegionId region, CdnId cdn) {
-        if (situation.division() == ShareDivision.ONE_OF) {
-            return Shares.WHOLE;
-        }
-        int held = situation.publishedBp(region, cdn);
-        boolean first = situation.state(region, cdn) instanceof TargetState.Out
-                && held < failback().firstStepBp();
-        return first ? failback().firstStepBp() : held + failback().stepMaxBp();
+    private void note(List<Target> targets, Function<Target, String> text) {
+        targets.forEach(target -> notes.accept(target.region(), text.apply(target)));
     }
 
     /** Whether a target that users left has its full share again. The rest would follow at once, without steps. */
     boolean complete(RegionId region, CdnId cdn) {
-        int held = situation.publishedBp(region, cdn);
+        Target target = situation.target(region, cdn);
         // A target with weight has no goal while others use all of its capacity.
-        boolean back = held > 0 || situation.weight(region, cdn) == 0 || situation.division() == ShareDivision.ONE_OF;
-        return back && held + ROUNDING_BP >= goal().plan().in(region).of(cdn);
+        boolean back = target.heldBp() > 0 || target.weight() == 0 || situation.oneAnswer();
+        return back && target.heldBp() + ROUNDING_BP >= target.shareIn(goal().plan());
     }
 
     // ---- room for others
 
     /** Where users of a full target may go. */
     List<List<CdnId>> elsewhere(Refused refused, RegionId region, CapacityLimits.Limit full, Recovered recovered) {
-        boolean stay = situation.pin(region).isPresent()
-                || refused.regions().contains(region)
-                || !situation.verdict(region, full.cdn()).state().usable();
-        return stay
-                ? List.of()
-                : new Departures(situation, region, cdn -> refused.refuses(region, cdn))
-                        .insteadOf(full.cdn(), recovered);
+        return new Departures(situation, region, refused).insteadOf(full.cdn(), recovered);
     }
 
     /** Which part of a move the capacities allow. */
     private double part(Plan from, Plan to) {
         double part = limits.fit(from, to, situation.use()).part();
-        return part < 1 && situation.division() == ShareDivision.ONE_OF ? 0 : part;
-    }
-
-    private FailbackSpec failback() {
-        return situation.name().failback();
+        return part < 1 && situation.oneAnswer() ? 0 : part;
     }
 }

@@ -6,8 +6,8 @@ import dev.trimtab.core.intervention.Interventions;
 import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.name.Shares;
+import dev.trimtab.core.plan.Planner.Refused;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -15,8 +15,8 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
-import java.util.function.BiPredicate;
-import java.util.function.ToIntBiFunction;
+import java.util.function.Predicate;
+import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 
 /**
@@ -31,15 +31,20 @@ record GoalShares(Situation situation, Plan plan, boolean limited, boolean enoug
     /** @param base the published shares */
     static GoalShares of(Situation situation, Plan base) {
         GoalShares repaired = repaired(situation, base);
-        Set<RegionId> faulty = situation.regions().stream()
+        Set<RegionId> sound = situation.regions().stream()
                 .filter(region -> situation
-                        .cdns()
-                        .anyMatch(cdn -> situation.weight(region, cdn) > 0
-                                && (fails(situation, region, cdn)
-                                        || returnsLate(situation, region, cdn)
-                                        || situation.drain(region, cdn).isPresent())))
+                        .targets(region)
+                        .noneMatch(target ->
+                                target.weight() > 0 && (fails(target) || returnsLate(target) || target.drained())))
                 .collect(Collectors.toSet());
-        return faulty.isEmpty() ? repaired : repaired.only(faulty, present(situation), base);
+        if (sound.containsAll(situation.regions())) {
+            return repaired;
+        }
+        // The other regions are calculated again. There, every target that is not known to fail has its users back.
+        TreeMap<RegionId, Shares> start = new TreeMap<>(base.shares());
+        sound.forEach(region -> start.put(region, repaired.plan.in(region)));
+        Situation present = situation.assuming(target -> !fails(target), target -> !returnsLate(target));
+        return of(situation, present, new Plan(base.name(), start), new Refused(sound, Set.of()));
     }
 
     /** As if every target worked and none was drained. */
@@ -47,71 +52,34 @@ record GoalShares(Situation situation, Plan plan, boolean limited, boolean enoug
         Interventions others = new Interventions(situation.interventions().active().stream()
                 .filter(one -> !(one instanceof Intervention.Drain))
                 .toList());
-        Situation repaired = situation
-                .as(situation.assumedHealthy((region, cdn) -> true), allIn(situation, (region, cdn) -> false))
-                .with(others);
-        return of(situation, repaired, base, (region, cdn) -> false);
+        return of(situation, situation.assuming(any -> true, any -> true).with(others), base, Refused.NOTHING);
     }
 
-    /** Every target that is not known to fail has its users back. */
-    private static Situation present(Situation situation) {
-        return situation.as(
-                situation.assumedHealthy((region, cdn) -> !fails(situation, region, cdn)),
-                allIn(situation, (region, cdn) -> returnsLate(situation, region, cdn)));
-    }
-
-    /** Calculates some regions again, in the room that the others leave. */
-    private GoalShares only(Set<RegionId> regions, Situation as, Plan base) {
-        TreeMap<RegionId, Shares> start = new TreeMap<>(plan.shares());
-        regions.forEach(region -> start.put(region, base.in(region)));
-        return of(situation, as, new Plan(base.name(), start), (region, cdn) -> !regions.contains(region));
-    }
-
-    /** A target that users left counts as failing until it is healthy: between two faults it often is DEGRADED. */
-    private static boolean fails(Situation situation, RegionId region, CdnId cdn) {
-        Verdict.State health = situation.verdict(region, cdn).state();
-        return !situation.sorryPage(cdn)
-                && (health == Verdict.State.UNHEALTHY
-                        || (health == Verdict.State.DEGRADED
-                                && situation.publishedBp(region, cdn) == 0
-                                && situation.state(region, cdn) instanceof TargetState.Out));
-    }
-
-    private static GoalShares of(Situation situation, Situation as, Plan base, BiPredicate<RegionId, CdnId> keeps) {
+    private static GoalShares of(Situation situation, Situation as, Plan base, Refused kept) {
         List<String> missing = new ArrayList<>();
         Allocation allocation = byWeight(
                 as,
                 CapacityLimits.basisPoints(base),
                 CapacityLimits.Use.LASTING,
-                keeps,
+                kept,
                 (region, text) -> missing.add(text));
         return new GoalShares(situation, allocation.plan(), allocation.full().isPresent(), missing.isEmpty());
     }
 
-    /** Whether no users can return yet, while an origin or a standby serves them: others should have them until then. */
-    private static boolean returnsLate(Situation situation, RegionId region, CdnId cdn) {
-        return situation.publishedBp(region, cdn) == 0
-                && situation.state(region, cdn) instanceof TargetState.Out out
-                && !new ReturnConditions(situation).over(out, region, cdn)
-                && situation
-                        .cdns()
-                        .anyMatch(other -> !situation.sorryPage(other)
-                                && situation.weight(region, other) == 0
-                                && situation.publishedBp(region, other)
-                                        > situation.cdn(other).warmBp());
+    /** A target that users left counts as failing until it is healthy: between two faults it often is DEGRADED. */
+    private static boolean fails(Target target) {
+        return !target.sorryPage() && (target.unhealthy() || (target.is(Verdict.State.DEGRADED) && empty(target)));
     }
 
-    private static TargetStates allIn(Situation situation, BiPredicate<RegionId, CdnId> except) {
-        TreeMap<TargetStates.Key, StateWithRelapses> states = new TreeMap<>();
-        situation
-                .regions()
-                .forEach(region -> situation
-                        .cdns()
-                        .filter(cdn -> !except.test(region, cdn))
-                        .forEach(cdn -> states.put(
-                                new TargetStates.Key(region, cdn),
-                                situation.standing(region, cdn).with(new TargetState.In()))));
-        return situation.targetStates().with(states);
+    /** Whether no users can return yet, while an origin or a standby serves them: others should have them until then. */
+    private static boolean returnsLate(Target target) {
+        return empty(target)
+                && !target.returns().over(target.state())
+                && target.situation().probed(target.region()).anyMatch(Target::standsIn);
+    }
+
+    private static boolean empty(Target target) {
+        return target.heldBp() == 0 && target.state() instanceof TargetState.Out;
     }
 
     /**
@@ -124,7 +92,7 @@ record GoalShares(Situation situation, Plan plan, boolean limited, boolean enoug
             Situation situation,
             SortedMap<RegionId, SortedMap<CdnId, Integer>> base,
             CapacityLimits.Use use,
-            BiPredicate<RegionId, CdnId> refused,
+            Refused refused,
             BiConsumer<RegionId, String> notes) {
         TreeMap<RegionId, SortedMap<CdnId, Integer>> start = new TreeMap<>();
         List<Allocation.Users> all = new ArrayList<>();
@@ -132,20 +100,19 @@ record GoalShares(Situation situation, Plan plan, boolean limited, boolean enoug
             TreeMap<CdnId, Integer> keep = new TreeMap<>(Objects.requireNonNull(base.get(region)));
             start.put(region, keep);
             List<List<CdnId>> to = takers(situation, region, refused);
-            if (to.isEmpty() || situation.pin(region).isPresent()) {
+            if (to.isEmpty() || situation.pinned(region)) {
                 continue;
             }
             // The users of a sorry page and of a failing or drained target count as on their way.
             situation
-                    .cdns()
-                    .filter(cdn -> situation.sorryPage(cdn)
-                            || situation.leaving(region, cdn)
-                            || givesBack(situation, region, cdn))
-                    .forEach(keep::remove);
+                    .targets(region)
+                    .filter(target -> target.sorryPage() || target.leaving() || givesBack(target))
+                    .forEach(target -> keep.remove(target.cdn()));
             for (CdnId cdn : to.stream().flatMap(List::stream).toList()) {
+                Target target = situation.target(region, cdn);
                 keep.remove(cdn);
-                if (situation.weight(region, cdn) == 0 && situation.cdn(cdn).standby()) {
-                    keep.put(cdn, Math.min(situation.cdn(cdn).warmBp(), withoutTarget(keep)));
+                if (target.weight() == 0 && target.spec().standby()) {
+                    keep.put(cdn, Math.min(target.spec().warmBp(), withoutTarget(keep)));
                 }
             }
             if (withoutTarget(keep) > 0) {
@@ -169,9 +136,8 @@ record GoalShares(Situation situation, Plan plan, boolean limited, boolean enoug
             // Everybody gets a target. These users use room that other regions must not count on.
             allocation.force(
                     left.stream().map(users -> orWhereTheyAre(situation, users)).toList(),
-                    situation.division() == ShareDivision.ONE_OF ? new TreeMap<>() : base);
-            Set<RegionId> full =
-                    left.stream().map(Allocation.Users::region).collect(Collectors.toCollection(HashSet::new));
+                    situation.oneAnswer() ? new TreeMap<>() : base);
+            Set<RegionId> full = left.stream().map(Allocation.Users::region).collect(Collectors.toSet());
             full.forEach(region -> start.put(region, new TreeMap<>(allocation.in(region))));
             if (!all.removeIf(users -> full.contains(users.region())) || all.isEmpty()) {
                 if (!limits.suffice(allocation.plan())) {
@@ -186,30 +152,28 @@ record GoalShares(Situation situation, Plan plan, boolean limited, boolean enoug
      * Whether an origin that may get no more users gives back those that it has. One with a weight keeps them while its gate is
      * not open: every new leader asks the gate again.
      */
-    private static boolean givesBack(Situation situation, RegionId region, CdnId cdn) {
-        return situation.cdn(cdn).veto().isPresent()
-                || (situation.barred(cdn).isPresent() && situation.weight(region, cdn) == 0);
+    private static boolean givesBack(Target target) {
+        return target.spec().veto().isPresent() || (target.barred().isPresent() && target.weight() == 0);
     }
 
     /** Users for whom no other target has room stay on such an origin. */
     private static Allocation.Users orWhereTheyAre(Situation situation, Allocation.Users users) {
         List<List<CdnId>> to = new ArrayList<>(users.to());
         to.add(situation
-                .cdns()
-                .filter(cdn -> givesBack(situation, users.region(), cdn) && !situation.leaving(users.region(), cdn))
+                .targets(users.region())
+                .filter(target -> givesBack(target) && !target.leaving())
+                .map(Target::cdn)
                 .toList());
-        return new Allocation.Users(users.region(), users.from(), users.bp(), to);
+        return users.toward(to);
     }
 
     /** The targets that get users by weight, the best first. A first plan also uses those that fail partly. */
-    static List<List<CdnId>> takers(Situation situation, RegionId region, BiPredicate<RegionId, CdnId> refused) {
-        return new Departures(situation, region, cdn -> refused.test(region, cdn))
-                .ranked(cdn -> !situation.sorryPage(cdn)
-                        && situation.in(region, cdn)
-                        && !situation.ending(cdn)
-                        && (situation.current().isEmpty()
-                                ? situation.verdict(region, cdn).state().usable()
-                                : situation.verdict(region, cdn).state() == Verdict.State.HEALTHY));
+    static List<List<CdnId>> takers(Situation situation, RegionId region, Refused refused) {
+        return new Departures(situation, region, refused)
+                .ranked(to -> !to.sorryPage()
+                        && to.in()
+                        && !to.ending()
+                        && (situation.current().isEmpty() ? to.usable() : to.healthy()));
     }
 
     private static int withoutTarget(SortedMap<CdnId, Integer> shares) {
@@ -223,17 +187,18 @@ record GoalShares(Situation situation, Plan plan, boolean limited, boolean enoug
      * @param most the largest share that a target may get; 0 when it may gain nothing
      * @param leave which targets may lose users
      */
-    Plan from(Plan base, int part, ToIntBiFunction<RegionId, CdnId> most, BiPredicate<RegionId, CdnId> leave) {
+    Plan from(Plan base, int part, ToIntFunction<Target> most, Predicate<Target> leave) {
         TreeMap<RegionId, Shares> shares = new TreeMap<>();
         base.shares().forEach((region, held) -> {
             TreeMap<CdnId, Long> gains = new TreeMap<>();
             TreeMap<CdnId, Long> first = new TreeMap<>();
             TreeMap<CdnId, Long> others = new TreeMap<>();
-            situation.cdns().forEach(cdn -> {
-                int wanted = plan.in(region).of(cdn);
-                gains.put(cdn, Math.max(0L, Math.min(wanted, most.applyAsInt(region, cdn)) - held.of(cdn)));
-                if (held.of(cdn) > wanted && leave.test(region, cdn)) {
-                    (situation.weight(region, cdn) == 0 ? first : others).put(cdn, (long) held.of(cdn) - wanted);
+            situation.targets(region).forEach(target -> {
+                CdnId cdn = target.cdn();
+                int wanted = target.shareIn(plan);
+                gains.put(cdn, Math.max(0L, Math.min(wanted, most.applyAsInt(target)) - held.of(cdn)));
+                if (held.of(cdn) > wanted && leave.test(target)) {
+                    (target.weight() == 0 ? first : others).put(cdn, (long) held.of(cdn) - wanted);
                 }
             });
             int moved = Math.min(part, Math.min(sum(gains), sum(first) + sum(others)));

@@ -1,10 +1,6 @@
 package dev.trimtab.core.plan;
 
-import dev.trimtab.core.health.Verdict;
-import dev.trimtab.core.name.CdnId;
-import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.spec.FailbackSpec;
-import dev.trimtab.core.spec.TargetSpec;
 import java.time.Duration;
 import java.time.Instant;
 
@@ -13,13 +9,11 @@ import java.time.Instant;
  * Until then the name needs no planning. Every wait of the planner for such a name must be listed here.
  */
 public final class NextMove {
-    private final Situation situation;
     private final FailbackSpec failback;
     private final Instant now;
     private Instant earliest = Instant.MAX;
 
     private NextMove(Situation situation) {
-        this.situation = situation;
         this.failback = situation.name().failback();
         this.now = situation.now();
     }
@@ -27,13 +21,11 @@ public final class NextMove {
     /** May be too early, never too late. Now, while users are on a target that they may have to leave, or a cache warms up. */
     public static Instant notBefore(Situation situation) {
         NextMove next = new NextMove(situation);
-        for (RegionId region : situation.regions()) {
-            for (TargetSpec target : situation.name().targets()) {
-                if (!next.steady(region, target.cdn())) {
-                    return situation.now();
-                }
-                next.addUsable(situation.verdict(region, target.cdn()));
+        for (Target target : situation.allTargets()) {
+            if (!steady(target)) {
+                return situation.now();
             }
+            next.add(target.verdict().sameUseSince(), situation.name().ttl());
         }
         situation.targetStates().byRegionAndCdn().values().forEach(next::addWaits);
         situation.changed().ifPresent(next::addPauses);
@@ -53,40 +45,28 @@ public final class NextMove {
                 && situation.name() == before.name()
                 && !situation.now().isBefore(before.now())
                 && situation.equals(before.at(situation.verdicts(), situation.now()));
-        if (!same) {
-            return false;
-        }
-        for (RegionId region : situation.regions()) {
-            for (TargetSpec target : situation.name().targets()) {
-                CdnId cdn = target.cdn();
-                if (!numbersDecideNothing(situation, region, cdn)
-                        || !situation.verdict(region, cdn).sameConclusion(before.verdict(region, cdn))) {
-                    return false;
-                }
-            }
-        }
-        return situation.now().isBefore(notBefore(before));
+        return same
+                && situation.allTargets().stream()
+                        .allMatch(target -> numbersDecideNothing(target)
+                                && target.verdict().sameConclusion(before.verdict(target.region(), target.cdn())))
+                && situation.now().isBefore(notBefore(before));
     }
 
-    private static boolean numbersDecideNothing(Situation situation, RegionId region, CdnId cdn) {
-        return situation.leaving(region, cdn)
-                ? situation.publishedBp(region, cdn) == 0
-                : situation.in(region, cdn) && situation.verdict(region, cdn).state() == Verdict.State.HEALTHY;
+    private static boolean numbersDecideNothing(Target target) {
+        return target.leaving() ? target.heldBp() == 0 : target.in() && target.healthy();
     }
 
-    private boolean steady(RegionId region, CdnId cdn) {
-        int share = situation.publishedBp(region, cdn);
+    private static boolean steady(Target target) {
+        int share = target.heldBp();
         return share == 0
-                || (situation.verdict(region, cdn).state() == Verdict.State.HEALTHY
-                        && !situation.sorryPage(cdn)
-                        && !situation.ending(cdn)
-                        && situation.drain(region, cdn).isEmpty()
-                        && !(situation.cdn(cdn).cache().isPresent()
-                                && situation.standing(region, cdn).cache().fills(share, now)));
-    }
-
-    private void addUsable(Verdict verdict) {
-        add(verdict.sameUseSince(), situation.name().ttl());
+                || (target.healthy()
+                        && !target.sorryPage()
+                        && !target.ending()
+                        && !target.drained()
+                        && !(target.spec().cache().isPresent()
+                                && target.standing()
+                                        .cache()
+                                        .fills(share, target.situation().now())));
     }
 
     private void addPauses(Situation.LastChange last) {

@@ -1,12 +1,12 @@
 package dev.trimtab.core.plan;
 
 import dev.trimtab.core.health.Verdict;
-import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.name.Shares;
 import dev.trimtab.core.spec.FailureClass;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -14,13 +14,7 @@ import java.util.TreeMap;
 public final class PlanReasons {
     public static final String CONFIGURED = "configured weights";
 
-    private final Situation situation;
-    private final ReturnConditions returns;
-
-    private PlanReasons(Situation situation) {
-        this.situation = situation;
-        this.returns = new ReturnConditions(situation);
-    }
+    private PlanReasons() {}
 
     /**
      * The same plan with its reasons.
@@ -28,25 +22,24 @@ public final class PlanReasons {
      * @param notes what limited or held moves, by region
      */
     public static Plan explained(Situation situation, Plan plan, SortedMap<RegionId, List<String>> notes) {
-        PlanReasons reasons = new PlanReasons(situation);
         TreeMap<RegionId, List<String>> all = new TreeMap<>();
         plan.shares().forEach((region, shares) -> {
             List<String> ofRegion = situation
                     .pin(region)
                     .map(pin -> List.of("pinned by " + pin.claim().actor() + ": "
                             + pin.claim().reason()))
-                    .orElseGet(() -> reasons.of(region, shares, notes.getOrDefault(region, List.of())));
-            all.put(region, ofRegion.isEmpty() ? List.of(reasons.byWeight(plan)) : ofRegion);
+                    .orElseGet(() -> of(situation, region, shares, notes.getOrDefault(region, List.of())));
+            all.put(region, ofRegion.isEmpty() ? List.of(byWeight(situation, plan)) : ofRegion);
         });
         return new Plan(plan.name(), plan.shares(), all);
     }
 
     /** Says so when the configured shares would exceed a capacity. A provider with one answer never has them. */
-    private String byWeight(Plan plan) {
+    private static String byWeight(Situation situation, Plan plan) {
         TreeMap<RegionId, Shares> configured = new TreeMap<>(plan.shares());
         configured.replaceAll(
                 (region, shares) -> situation.name().configuredShares(region).orElse(shares));
-        boolean fits = situation.division() == ShareDivision.ONE_OF
+        boolean fits = situation.oneAnswer()
                 || configured.equals(plan.shares())
                 || situation.limits().suffice(new Plan(plan.name(), configured));
         return fits ? CONFIGURED : CONFIGURED + ", as far as capacities allow";
@@ -59,58 +52,41 @@ public final class PlanReasons {
         return plan.reasons().equals(reasons) ? plan : new Plan(plan.name(), plan.shares(), reasons);
     }
 
-    private List<String> of(RegionId region, Shares shares, List<String> notes) {
+    private static List<String> of(Situation situation, RegionId region, Shares shares, List<String> notes) {
         List<String> reasons = new ArrayList<>();
-        situation.cdns().filter(cdn -> !situation.sorryPage(cdn)).forEach(cdn -> {
-            health(reasons, region, cdn, shares.of(cdn));
+        situation.probed(region).forEach(target -> {
+            int share = shares.of(target.cdn());
+            health(target, share).ifPresent(reasons::add);
+            // A closed gate may be the reason why the probes fail.
+            target.barred().ifPresent(why -> reasons.add(target + " gets no more share: " + why));
             // The planner has noted the steps of returns.
-            if (shares.of(cdn) <= situation.publishedBp(region, cdn) || situation.in(region, cdn)) {
-                state(reasons, region, cdn);
+            if (share <= target.heldBp() || target.in()) {
+                state(target).ifPresent(reasons::add);
             }
         });
         reasons.addAll(notes);
         return List.copyOf(reasons);
     }
 
-    private void health(List<String> reasons, RegionId region, CdnId cdn, int share) {
-        Verdict verdict = situation.verdict(region, cdn);
-        boolean used = share > 0 || situation.weight(region, cdn) > 0;
-        switch (verdict.state()) {
-            case UNHEALTHY ->
-                reasons.add(cdn + " is unhealthy ("
-                        + verdict.cause().map(FailureClass::word).orElse("failing") + "): " + verdict.reason());
-            case UNKNOWN, ORIGIN_FAULT -> {
-                if (used) {
-                    reasons.add(cdn + " keeps " + Shares.percent(share) + ": " + verdict.reason());
-                }
-            }
-            case HEALTHY, DEGRADED -> {}
+    private static Optional<String> health(Target target, int share) {
+        Verdict verdict = target.verdict();
+        if (target.unhealthy()) {
+            return Optional.of(target + " is unhealthy ("
+                    + verdict.cause().map(FailureClass::word).orElse("failing") + "): " + verdict.reason());
         }
-        // A closed gate may be the reason why the probes fail.
-        situation.barred(cdn).ifPresent(why -> reasons.add(cdn + " gets no more share: " + why));
+        return !target.usable() && (share > 0 || target.weight() > 0)
+                ? Optional.of(target + " keeps " + Shares.percent(share) + ": " + verdict.reason())
+                : Optional.empty();
     }
 
-    private void state(List<String> reasons, RegionId region, CdnId cdn) {
-        if (situation.drain(region, cdn).isPresent()) {
-            reasons.add(cdn + " is drained by an operator"
-                    + (new Departures(situation, region, none -> false).lastResort(cdn)
+    private static Optional<String> state(Target target) {
+        if (target.drained()) {
+            return Optional.of(target + " is drained by an operator"
+                    + (target.lastResort()
                             ? ", but gets users as a last resort: every other edge has failed since"
                             : ""));
-            return;
         }
-        boolean fails = situation.verdict(region, cdn).state() == Verdict.State.UNHEALTHY;
-        int held = situation.publishedBp(region, cdn);
-        if (held > 0 && held >= situation.configuredBp(region, cdn)) {
-            return;
-        }
-        switch (situation.state(region, cdn)) {
-            case TargetState.Out out when !fails -> reasons.add(cdn + returns.missing(out, region, cdn));
-            case TargetState.Eased eased when !fails -> reasons.add(cdn + returns.missing(eased, region, cdn));
-            case TargetState.Returning returning
-            when !fails ->
-                reasons.add(cdn + " returns in steps, now " + Shares.percent(situation.publishedBp(region, cdn))
-                        + returns.missingForStep(region, cdn));
-            default -> {}
-        }
+        boolean full = target.heldBp() > 0 && target.heldBp() >= target.configuredBp();
+        return full || target.unhealthy() ? Optional.empty() : target.returns().missing();
     }
 }

@@ -1,6 +1,5 @@
 package dev.trimtab.core.plan;
 
-import dev.trimtab.core.health.Verdict;
 import dev.trimtab.core.intervention.Intervention;
 import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.RegionId;
@@ -17,8 +16,8 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.BiPredicate;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -54,8 +53,8 @@ public final class Planner {
     public record Refused(Set<RegionId> regions, Set<TargetStates.Key> targets) {
         public static final Refused NOTHING = new Refused(Set.of(), Set.of());
 
-        boolean refuses(RegionId region, CdnId cdn) {
-            return regions.contains(region) || targets.contains(new TargetStates.Key(region, cdn));
+        boolean refuses(Target target) {
+            return regions.contains(target.region()) || targets.contains(target.key());
         }
 
         public Refused with(RegionId region) {
@@ -92,9 +91,9 @@ public final class Planner {
         /** Empty when no share changes. Where a provider holds one answer and some users leave, all go to the same target. */
         static Optional<Proposal> of(Situation situation, Why why, Plan base, Plan moved, boolean begins) {
             TreeMap<RegionId, Shares> shares = new TreeMap<>(moved.shares());
-            if (situation.division() == ShareDivision.ONE_OF) {
+            if (situation.oneAnswer()) {
                 shares.replaceAll((region, split) -> split.bp().keySet().stream()
-                        .filter(cdn -> situation.pin(region).isEmpty()
+                        .filter(cdn -> !situation.pinned(region)
                                 && split.of(cdn) > base.in(region).of(cdn))
                         .findFirst()
                         .map(gains -> Shares.inProportion(Map.of(gains, 1L)))
@@ -139,11 +138,11 @@ public final class Planner {
                     .map(Proposal::plan)
                     .findFirst()
                     .orElse(situation.current().get());
-            situation.gates().keySet().stream()
-                    .filter(cdn -> situation.name().target(cdn).isPresent()
-                            && situation.cdn(cdn).veto().isEmpty()
-                            && plan.shares().values().stream().anyMatch(shares -> shares.of(cdn) > 0))
-                    .forEach(used::add);
+            situation.allTargets().stream()
+                    .filter(target -> situation.gates().containsKey(target.cdn())
+                            && target.spec().veto().isEmpty())
+                    .filter(target -> plan.shares().values().stream().anyMatch(shares -> shares.of(target.cdn()) > 0))
+                    .forEach(target -> used.add(target.cdn()));
         }
         return used;
     }
@@ -157,23 +156,13 @@ public final class Planner {
         return switch (why) {
             case FIRST -> first(refused);
             case FAILOVER ->
-                leave(why, refused, region -> departures(region, refused).failovers())
-                        .or(() -> oneAnswer(
-                                why,
-                                refused,
-                                (region, cdn) -> given.verdict(region, cdn).state() == Verdict.State.UNHEALTHY));
-            case OPERATOR ->
-                operators(refused)
-                        .or(() -> oneAnswer(
-                                why,
-                                refused,
-                                (region, cdn) -> given.drain(region, cdn).isPresent()));
-            case RELIEF ->
-                leave(why, refused, region -> departures(region, refused).reliefs());
+                leave(why, refused, Departures::failovers).or(() -> oneAnswer(why, refused, Target::unhealthy));
+            case OPERATOR -> operators(refused).or(() -> oneAnswer(why, refused, Target::drained));
+            case RELIEF -> leave(why, refused, Departures::reliefs);
             case REBALANCE ->
                 given.current().equals(situation.current())
                         ? towardsGoal.rebalanced(refused).or(() -> intoDefault(refused))
-                        : oneAnswer(why, refused, (region, cdn) -> true);
+                        : oneAnswer(why, refused, any -> true);
             case RETURN -> towardsGoal.returned(refused);
         };
     }
@@ -185,10 +174,6 @@ public final class Planner {
 
     private void note(RegionId region, String text) {
         notes.computeIfAbsent(region, added -> new ArrayList<>()).add(text);
-    }
-
-    private Departures departures(RegionId region, Refused refused) {
-        return new Departures(situation, region, cdn -> refused.refuses(region, cdn));
     }
 
     /** Users of regions that are no longer planned separately get the shares of {@code default}, when these are known to work. */
@@ -223,13 +208,13 @@ public final class Planner {
             }
             start.put(region, Collections.emptySortedMap());
             pinned = false;
-            Optional<CdnId> unknown = situation.withoutVerdict(region);
+            Optional<Target> unknown = situation.withoutVerdict(region);
             if (unknown.isPresent()) {
                 note(
                         region,
                         "waiting for a verdict on " + unknown.get() + ": "
-                                + situation.verdict(region, unknown.get()).reason());
-            } else if (GoalShares.takers(situation, region, refused::refuses).isEmpty()) {
+                                + unknown.get().verdict().reason());
+            } else if (GoalShares.takers(situation, region, refused).isEmpty()) {
                 note(
                         region,
                         anyWorks(region)
@@ -241,7 +226,7 @@ public final class Planner {
                 ? Optional.of(new Proposal(
                         pinned ? Why.OPERATOR : Why.FIRST,
                         Optional.empty(),
-                        GoalShares.byWeight(situation, start, situation.use(), refused::refuses, this::note)
+                        GoalShares.byWeight(situation, start, situation.use(), refused, this::note)
                                 .plan(),
                         false,
                         Set.of()))
@@ -251,42 +236,33 @@ public final class Planner {
     /** Whether a first plan waits in some region although a target works there, because none may take users. */
     public boolean onlyExcludedWork() {
         return situation.regions().stream()
-                .anyMatch(region -> situation.pin(region).isEmpty()
+                .anyMatch(region -> !situation.pinned(region)
                         && anyWorks(region)
-                        && GoalShares.takers(situation, region, Refused.NOTHING::refuses)
-                                .isEmpty());
+                        && GoalShares.takers(situation, region, Refused.NOTHING).isEmpty());
     }
 
     private boolean anyWorks(RegionId region) {
-        return situation
-                .cdns()
-                .anyMatch(cdn -> !situation.sorryPage(cdn)
-                        && situation.verdict(region, cdn).state().usable());
+        return situation.probed(region).anyMatch(Target::usable);
     }
 
     // ---- users who leave a target
 
     private Optional<Proposal> leave(
-            Why why, Refused refused, Function<RegionId, List<Departures.Departure>> departures) {
+            Why why, Refused refused, Function<Departures, List<Departures.Departure>> departures) {
         Plan base = towardsGoal.withoutRemoved(refused);
         Allocation allocation = new Allocation(situation, limits, base);
         List<Allocation.Users> leaving = new ArrayList<>();
         for (RegionId region : situation.regions()) {
-            if (situation.pin(region).isEmpty() && !refused.regions().contains(region)) {
-                departures.apply(region).forEach(departure -> {
-                    if (!departure.stays().isEmpty()) {
-                        note(region, departure.stays());
-                    }
+            if (!situation.pinned(region) && !refused.regions().contains(region)) {
+                departures.apply(new Departures(situation, region, refused)).forEach(departure -> {
+                    departure.stays().ifPresent(text -> note(region, text));
                     leaving.add(departure.users());
                 });
             }
         }
         // A drain moves users of other regions only where automation may.
         boolean automatic = situation.name().automation() == Automation.AUTO
-                && situation
-                        .interventions()
-                        .freezeOf(situation.name().name(), Intervention.Freeze.Scope.EVERYTHING)
-                        .isEmpty();
+                && !situation.frozen(Intervention.Freeze.Scope.EVERYTHING);
         boolean alone = why == Why.RELIEF || (why == Why.OPERATOR && !automatic);
         Departures.Recovered recovered = why == Why.FAILOVER ? Departures.Recovered.ANY : Departures.Recovered.ALLOWED;
         List<Allocation.Users> left = alone
@@ -318,7 +294,7 @@ public final class Planner {
             }
             CdnId from = users.from().orElseThrow();
             int moved = base.in(region).movedTo(allocation.shares(region));
-            boolean waits = tooSmall(why, region, from, moved);
+            boolean waits = tooSmall(why, situation.target(region, from), moved);
             note(
                     region,
                     from + " keeps " + Shares.percent(waits ? base.in(region).of(from) : users.bp())
@@ -362,36 +338,34 @@ public final class Planner {
 
     /** Where all users move or none, a working edge with too little capacity is better than a dead one. */
     private List<Allocation.Users> overloaded(Why why, Allocation allocation, List<Allocation.Users> left) {
-        if (why != Why.FAILOVER || situation.division() == ShareDivision.WEIGHTS) {
+        if (why != Why.FAILOVER || !situation.oneAnswer()) {
             return left;
         }
         List<Allocation.Users> stay = new ArrayList<>();
         for (Allocation.Users users : left) {
-            List<List<CdnId>> edges = Allocation.without(users.to(), cdn -> !situation.edge(cdn));
+            List<List<CdnId>> edges = Allocation.without(
+                    users.to(), cdn -> !situation.target(users.region(), cdn).edge());
             if (edges.isEmpty()) {
                 stay.add(users);
             } else {
-                allocation.force(
-                        List.of(new Allocation.Users(users.region(), users.from(), users.bp(), edges)),
-                        new TreeMap<>());
+                allocation.force(List.of(users.toward(edges)), new TreeMap<>());
             }
         }
         return stay;
     }
 
     /** Whether a part of a move waits, so that a move that a limit shortens needs few writes. */
-    private boolean tooSmall(Why why, RegionId region, CdnId from, int movedBp) {
-        boolean continues = situation.sorryPage(from)
-                || situation.state(region, from) instanceof TargetState.Out
-                || situation.state(region, from) instanceof TargetState.Drained;
+    private boolean tooSmall(Why why, Target from, int movedBp) {
+        boolean continues = from.sorryPage()
+                || from.state() instanceof TargetState.Out
+                || from.state() instanceof TargetState.Drained;
         return movedBp < MOVE_MIN_BP || (movedBp < LARGE_BP && continues && situation.justChanged(why));
     }
 
     // ---- operators
 
     private Optional<Proposal> operators(Refused refused) {
-        Optional<Proposal> drained = leave(
-                Why.OPERATOR, refused, region -> departures(region, refused).drains());
+        Optional<Proposal> drained = leave(Why.OPERATOR, refused, Departures::drains);
         Plan base = towardsGoal.withoutRemoved(refused);
         TreeMap<RegionId, Shares> shares =
                 new TreeMap<>(drained.map(Proposal::plan).orElse(base).shares());
@@ -411,11 +385,11 @@ public final class Planner {
      *
      * @param leaves the targets that users leave for this reason; regions without users on one of them stay as they are
      */
-    private Optional<Proposal> oneAnswer(Why why, Refused refused, BiPredicate<RegionId, CdnId> leaves) {
+    private Optional<Proposal> oneAnswer(Why why, Refused refused, Predicate<Target> leaves) {
         Plan held = given.published();
         TreeMap<RegionId, Shares> answers = new TreeMap<>(situation.published().shares());
         answers.replaceAll((region, one) -> !refused.regions().contains(region)
-                        && given.cdns().anyMatch(cdn -> held.in(region).of(cdn) > 0 && leaves.test(region, cdn))
+                        && given.targets(region).anyMatch(from -> from.heldBp() > 0 && leaves.test(from))
                 ? one
                 : held.in(region));
         return Proposal.of(situation, why, held, new Plan(held.name(), answers), false);

@@ -1,11 +1,9 @@
 package dev.trimtab.core.plan;
 
+import dev.trimtab.core.health.Evidence;
 import dev.trimtab.core.health.Verdict;
 import dev.trimtab.core.intervention.Intervention;
-import dev.trimtab.core.name.CdnId;
-import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.name.Shares;
-import dev.trimtab.core.spec.CdnSpec;
 import dev.trimtab.core.spec.FailbackSpec;
 import java.time.Duration;
 import java.time.Instant;
@@ -34,16 +32,14 @@ final class ReturnConditions {
     /** How long a target must be healthy before users return early, because others serve them worse. */
     static final Duration WORSE_AFTER = Duration.ofMinutes(5);
 
-    static final String ASKS_FIRST = ", waiting for an operator's approval to begin (failback mode manual)";
-
+    private final Target target;
     private final Situation situation;
-    private final Instant now;
     private final FailbackSpec failback;
 
-    ReturnConditions(Situation situation) {
-        this.situation = situation;
-        this.now = situation.now();
-        this.failback = situation.name().failback();
+    ReturnConditions(Target target) {
+        this.target = target;
+        this.situation = target.situation();
+        this.failback = situation.failback();
     }
 
     /**
@@ -51,136 +47,101 @@ final class ReturnConditions {
      * steps. With the defaults these are 12 writes an hour, which is what returns may use.
      */
     private boolean stepDue() {
-        return situation.targetStates().byRegionAndCdn().values().stream()
-                .noneMatch(standing ->
-                        standing.state() instanceof TargetState.Returning last && justStepped(last.steppedAt()));
+        return !situation.anyState(
+                state -> state instanceof TargetState.Returning last && situation.justStepped(last.steppedAt()));
     }
 
-    /** The same for partial moves. */
-    boolean reliefDue() {
-        return situation.targetStates().byRegionAndCdn().values().stream()
-                .noneMatch(standing ->
-                        standing.state() instanceof TargetState.Eased last && justStepped(last.steppedAt()));
-    }
-
-    boolean justStepped(Instant at) {
-        return now.isBefore(at.plus(failback.stepEvery()));
-    }
-
-    /**
-     * Whether a target that users left may get more of them now.
-     *
-     * @param begin whether a return may begin; otherwise only one that has begun continues
-     */
-    boolean mayGrow(RegionId region, CdnId cdn, boolean begin) {
-        boolean over = switch (situation.state(region, cdn)) {
-            case TargetState.Returning returning -> works(region, cdn);
-            case TargetState.Away away -> begin && over(away, region, cdn) && !slow(region, cdn);
-            case TargetState.In in -> false;
-            case TargetState.Drained drained -> false;
-        };
-        return over
-                && (stepDue() || asksFirst(region, cdn))
-                && !othersBeginSoon(region, cdn)
+    /** Whether users left the target, and it may get more of them now. */
+    boolean mayGrow() {
+        return (target.returning() ? works() : over(target.state()) && !slow())
+                && (stepDue() || asksFirst())
+                && !othersBeginSoon()
                 && windowOpen()
-                && !situation.ending(cdn)
-                && situation.pin(region).isEmpty()
-                && situation.drain(region, cdn).isEmpty()
-                && situation.barred(cdn).isEmpty()
-                && SignalGate.holds(situation, cdn).isEmpty();
+                && !target.ending()
+                && !situation.pinned(target.region())
+                && !target.drained()
+                && target.barred().isEmpty()
+                && SignalGate.holds(target).isEmpty();
     }
 
     /**
      * Whether another region begins its return soon. They begin in one write then. After a failure a region waits for one pause
      * between steps at most, after a partial move for one hold-down: its users are well where they are.
      */
-    private boolean othersBeginSoon(RegionId region, CdnId cdn) {
-        TargetState left = situation.state(region, cdn);
-        Duration most = left instanceof TargetState.Eased ? failback.holdDown() : failback.stepEvery();
-        return left.returnsAt()
-                .map(over -> over.plus(most))
-                .filter(latest -> now.isBefore(latest)
-                        && situation.regions().stream()
-                                .filter(other -> !other.equals(region))
-                                .flatMap(other -> situation.state(other, cdn).returnsAt().stream())
-                                .anyMatch(at -> at.isAfter(now) && !at.isAfter(latest)))
-                .isPresent();
-    }
-
-    /** Whether operators let users return to a target now: no freeze, an open window, and no approval missing. */
-    boolean allowed(RegionId region, CdnId cdn) {
-        return open() && !asksFirst(region, cdn);
+    private boolean othersBeginSoon() {
+        Duration most = target.state() instanceof TargetState.Eased ? failback.holdDown() : failback.stepEvery();
+        Instant latest = target.state().returnsAt().map(over -> over.plus(most)).orElse(Instant.MIN);
+        return situation.regions().stream()
+                .filter(other -> !other.equals(target.region()))
+                .flatMap(other -> situation.target(other, target.cdn()).state().returnsAt().stream())
+                .anyMatch(at -> !situation.reached(at) && !at.isAfter(latest));
     }
 
     /** Whether the window for returns is open, and no freeze holds them. */
     boolean open() {
-        return windowOpen()
-                && situation
-                        .interventions()
-                        .freezeOf(situation.name().name(), Intervention.Freeze.Scope.RETURNS)
-                        .isEmpty();
+        return windowOpen() && !situation.frozen(Intervention.Freeze.Scope.RETURNS);
     }
 
     /** Whether a return begins only with an operator's approval. It is offered between the steps of others, too. */
-    boolean asksFirst(RegionId region, CdnId cdn) {
-        return failback.mode() == FailbackSpec.Mode.MANUAL
-                && situation.standing(region, cdn).away();
+    boolean asksFirst() {
+        return failback.mode() == FailbackSpec.Mode.MANUAL && target.state() instanceof TargetState.Away;
     }
 
-    /** Whether a CDN has been healthy for long enough after users left it. */
-    boolean over(TargetState.Away left, RegionId region, CdnId cdn) {
+    /** Whether users are away in this state, and the CDN has been healthy for long enough since. */
+    boolean over(TargetState state) {
         // What is remembered does not contain the verdict of this round yet.
-        return left.cleanSince()
-                .filter(clean -> cleanSince(left.cleanSince(), region, cdn).isPresent())
-                .filter(clean -> !now.isBefore(clean.plus(left.holdDown()))
-                        || (!now.isBefore(clean.plus(WORSE_AFTER)) && othersAreWorse(region, cdn)))
-                .isPresent();
+        return state instanceof TargetState.Away left
+                && left.cleanSince()
+                        .filter(clean -> clean())
+                        .filter(clean -> situation.reached(clean.plus(left.holdDown()))
+                                || (situation.reached(clean.plus(WORSE_AFTER)) && othersAreWorse()))
+                        .isPresent();
     }
 
     /** Since when a CDN that users left has been healthy; empty when it is not healthy now. */
-    Optional<Instant> cleanSince(Optional<Instant> before, RegionId region, CdnId cdn) {
-        Verdict verdict = situation.verdict(region, cdn);
-        return verdict.state() == Verdict.State.HEALTHY && !fails(verdict, CLEAN_ALPHA)
-                ? before.or(() -> Optional.of(now))
-                : Optional.empty();
+    Optional<Instant> cleanSince(Optional<Instant> before) {
+        return clean() ? before.or(() -> Optional.of(situation.now())) : Optional.empty();
+    }
+
+    private boolean clean() {
+        return target.healthy() && !fails(CLEAN_ALPHA);
     }
 
     /** Whether more requests fail than normal (5 × baseline, at least 1 %), with this probability of an error. */
-    private static boolean fails(Verdict verdict, double alpha) {
-        return verdict.evidence().fresh().exceeds(verdict.evidence().cleanLimit(), alpha);
+    private boolean fails(double alpha) {
+        Evidence evidence = target.verdict().evidence();
+        return evidence.fresh().exceeds(evidence.cleanLimit(), alpha);
     }
 
     /** Whether part of the requests fails at every target that serves users, and fewer would fail at this one. */
-    private boolean othersAreWorse(RegionId region, CdnId cdn) {
-        List<Verdict> serving = situation
-                .cdns()
-                .filter(other -> situation.publishedBp(region, other) > 0)
-                .map(other -> situation.verdict(region, other))
+    private boolean othersAreWorse() {
+        List<Target> serving = situation
+                .targets(target.region())
+                .filter(other -> other.heldBp() > 0)
                 .toList();
         return !serving.isEmpty()
                 && serving.stream()
-                        .allMatch(verdict -> verdict.state() == Verdict.State.DEGRADED
-                                && TargetComparison.likelyGain(verdict, situation.verdict(region, cdn)));
+                        .allMatch(other -> other.is(Verdict.State.DEGRADED)
+                                && TargetComparison.likelyGain(other.verdict(), target.verdict()));
     }
 
     /**
-     * Whether a CDN may take users of one that fails partly: after its hold-down, or when it has worked for as long and is only
+     * Whether the CDN may take users of one that fails partly: after its hold-down, or when it has worked for as long and is only
      * slow. A slow CDN never completes a hold-down, but its answers are better than errors.
      */
-    boolean mayRelieve(RegionId region, CdnId from, CdnId to) {
-        Verdict verdict = situation.verdict(region, to);
-        Duration holdDown = situation.standing(region, to).relapses().holdDown(failback, now);
-        return situation.rested(region, to)
+    boolean mayRelieve(Target from) {
+        Verdict verdict = target.verdict();
+        Duration holdDown = target.standing().relapses().holdDown(failback, situation.now());
+        return target.rested()
                 || (verdict.slowOnly()
-                        && !fails(verdict, CLEAN_ALPHA)
-                        && !now.isBefore(verdict.sameUseSince().plus(holdDown))
-                        && TargetComparison.likelyGain(situation.verdict(region, from), verdict));
+                        && !fails(CLEAN_ALPHA)
+                        && situation.reached(verdict.sameUseSince().plus(holdDown))
+                        && TargetComparison.likelyGain(from.verdict(), verdict));
     }
 
-    /** Whether health and latency of a CDN allow more users. */
-    boolean works(RegionId region, CdnId cdn) {
-        Verdict verdict = situation.verdict(region, cdn);
-        return verdict.state() == Verdict.State.HEALTHY && !fails(verdict, STEP_ALPHA) && !slow(region, cdn);
+    /** Whether health and latency of the CDN allow more users. */
+    private boolean works() {
+        return target.healthy() && !fails(STEP_ALPHA) && !slow();
     }
 
     /** Whether the configured window for returns is open. Without a window it always is. */
@@ -188,71 +149,64 @@ final class ReturnConditions {
         return failback.window().map(window -> window.openAt(situation.now())).orElse(true);
     }
 
-    private boolean slow(RegionId region, CdnId cdn) {
-        return situation.verdict(region, cdn).evidence().latencyFactor() > TargetComparison.LATENCY_LIMIT;
+    private boolean slow() {
+        return target.verdict().evidence().latencyFactor() > TargetComparison.LATENCY_LIMIT;
     }
 
-    /** What the users of a CDN that is out wait for, and until when. */
-    String missing(TargetState.Out out, RegionId region, CdnId cdn) {
-        Optional<String> ends = neverBecause(cdn);
-        if (ends.isPresent()) {
-            return " is out, and its users do not return: " + ends.get();
-        }
+    /** What the users who left the CDN wait for, and until when; empty when none wait. */
+    Optional<String> missing() {
+        String held = Shares.percent(target.heldBp());
+        String never = target.spec()
+                .endsOn()
+                .map(day -> ", and its users do not return: its contract ends on " + day + " (endsOn)")
+                .orElse("");
+        return switch (target.state()) {
+            case TargetState.Out out ->
+                Optional.of(target + (target.ending() ? " is out" + never : missing(out) + missingWindow()));
+            case TargetState.Eased eased ->
+                Optional.of(target + " is reduced to " + held
+                        + (target.ending() ? never : missing(eased) + missingWindow()));
+            case TargetState.Returning returning ->
+                Optional.of(target + " returns in steps, now " + held
+                        + (works() ? "" : ", waiting until it is healthy and not slow") + missingSignal()
+                        + missingWindow());
+            case TargetState.In in -> Optional.empty();
+            case TargetState.Drained drained -> Optional.empty();
+        };
+    }
+
+    private String missing(TargetState.Out out) {
         Optional<Instant> at = out.returnsAt();
-        String until = situation.publishedBp(region, cdn) > 0 ? " gets no more users until " : " is out until ";
-        if (at.isEmpty()) {
-            return until + "it has been healthy for " + out.holdDownText() + missingWindow();
+        if (at.filter(situation::reached).isEmpty()) {
+            return (target.heldBp() > 0 ? " gets no more users until " : " is out until ")
+                    + at.map(ReturnConditions::holdDownEnd).orElse("it has been healthy for " + out.holdDownText());
         }
-        if (at.get().isAfter(situation.now())) {
-            return until + at.get().truncatedTo(ChronoUnit.SECONDS) + " (hold-down)" + missingWindow();
-        }
-        String missing = slow(region, cdn)
+        String missing = slow()
                 ? String.format(
                         Locale.ROOT,
                         " and waits because it is slow: %.1f times its usual latency, limit %.1f",
-                        situation.verdict(region, cdn).evidence().latencyFactor(),
+                        target.verdict().evidence().latencyFactor(),
                         TargetComparison.LATENCY_LIMIT)
                 : stepDue() ? "" : " and waits for the next step";
-        return " has completed its hold-down" + missing + missingSignal(cdn) + missingWindow();
+        return " has completed its hold-down" + missing + missingSignal();
     }
 
-    /** What the users who left a reduced CDN wait for, and until when. */
-    String missing(TargetState.Eased eased, RegionId region, CdnId cdn) {
-        String reduced = " is reduced to " + Shares.percent(situation.publishedBp(region, cdn));
-        return neverBecause(cdn)
-                .map(ends -> reduced + ", and its users do not return: " + ends)
-                .orElseGet(() -> reduced + ": " + situation.verdict(region, cdn).reason()
-                        + eased.returnsAt()
-                                .map(at -> ", until " + at.truncatedTo(ChronoUnit.SECONDS) + " (hold-down)")
-                                .orElse("")
-                        + (over(eased, region, cdn) ? missingSignal(cdn) : "")
-                        + missingWindow());
+    private String missing(TargetState.Eased eased) {
+        return ": " + target.verdict().reason()
+                + eased.returnsAt().map(at -> ", until " + holdDownEnd(at)).orElse("")
+                + (over(eased) ? missingSignal() : "");
     }
 
-    /** Why users never return to a CDN; empty when they may return some time. */
-    private Optional<String> neverBecause(CdnId cdn) {
-        return Optional.of(situation.cdn(cdn))
-                .filter(spec -> situation.ending(cdn))
-                .flatMap(CdnSpec::endsOn)
-                .map(day -> "its contract ends on " + day + " (endsOn)");
+    private static String holdDownEnd(Instant at) {
+        return at.truncatedTo(ChronoUnit.SECONDS) + " (hold-down)";
     }
 
-    /** What the next step of a return waits for besides the pause between steps; empty when for nothing. */
-    String missingForStep(RegionId region, CdnId cdn) {
-        return (works(region, cdn) ? "" : ", waiting until it is healthy and not slow")
-                + (asksFirst(region, cdn) ? ASKS_FIRST : "")
-                + missingSignal(cdn)
-                + missingWindow();
-    }
-
-    private String missingSignal(CdnId cdn) {
-        return SignalGate.holds(situation, cdn)
-                .map(why -> ", waiting because " + why)
-                .orElse("");
+    private String missingSignal() {
+        return SignalGate.holds(target).map(why -> ", waiting because " + why).orElse("");
     }
 
     /** When the window for returns opens; empty while it is open. */
-    String missingWindow() {
+    private String missingWindow() {
         return failback.window()
                 .filter(window -> !window.openAt(situation.now()))
                 .map(window -> ", waiting for the failback window, which opens at " + window.opensAt(situation.now())

@@ -1,6 +1,5 @@
 package dev.trimtab.core.plan;
 
-import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.Shares;
 import dev.trimtab.core.observe.Reading;
 import dev.trimtab.core.spec.CdnKind;
@@ -19,38 +18,43 @@ final class SignalGate {
     private SignalGate() {}
 
     /** Why the CDN gets no more users; empty when it may. */
-    static Optional<String> holds(Situation situation, CdnId cdn) {
+    static Optional<String> holds(Target target) {
+        Situation situation = target.situation();
         if (situation.signals().readings().isEmpty()) {
             return Optional.empty();
         }
         // A CDN without users has no data until its first step, so it would never get that step.
-        boolean idle = situation.regions().stream().allMatch(region -> situation.publishedBp(region, cdn) == 0);
+        boolean idle = situation.regions().stream()
+                .allMatch(region -> situation.target(region, target.cdn()).heldBp() == 0);
         Stream<String> own = Arrays.stream(Measure.values())
                 .filter(measure -> !idle
                         || measure == Measure.DEMAND
-                        || !situation.signals().of(cdn).of(measure).equals(Reading.NO_DATA))
-                .flatMap(measure -> unknown(situation, cdn, measure));
+                        || !reading(target, measure).equals(Reading.NO_DATA))
+                .flatMap(measure -> unknown(target, measure));
         // The cache misses of every step go to the origin.
         Stream<String> ofOrigins = situation
-                .cdns()
-                .filter(other -> situation.cdn(other).kind() == CdnKind.ORIGIN && !other.equals(cdn))
-                .flatMap(origin -> Stream.of(Measure.REQUESTS, Measure.DEMAND)
-                        .flatMap(measure -> unknown(situation, origin, measure)));
-        return errors(situation, cdn).or(() -> Stream.concat(own, ofOrigins).findFirst());
+                .targets(target.region())
+                .filter(other -> other.spec().kind() == CdnKind.ORIGIN && !other.equals(target))
+                .flatMap(origin -> Stream.concat(unknown(origin, Measure.REQUESTS), unknown(origin, Measure.DEMAND)));
+        return errors(target).or(() -> Stream.concat(own, ofOrigins).findFirst());
     }
 
-    private static Stream<String> unknown(Situation situation, CdnId cdn, Measure measure) {
-        return situation.signals().of(cdn).of(measure) instanceof Reading.Unknown unknown
-                ? Stream.of("the " + measure.text() + " of " + cdn + " is unknown: " + unknown.why())
+    private static Reading reading(Target target, Measure measure) {
+        return target.situation().signals().of(target.cdn()).of(measure);
+    }
+
+    private static Stream<String> unknown(Target target, Measure measure) {
+        return reading(target, measure) instanceof Reading.Unknown unknown
+                ? Stream.of("the " + measure.text() + " of " + target + " is unknown: " + unknown.why())
                 : Stream.empty();
     }
 
     /** Says so if too many requests of users fail at the CDN. That also holds a move for latency. */
-    static Optional<String> errors(Situation situation, CdnId cdn) {
-        return situation
+    static Optional<String> errors(Target target) {
+        return target.situation()
                 .signals()
-                .tooManyErrorsBp(situation.cdn(cdn))
-                .map(bp -> Shares.percent(bp) + " of the requests to " + cdn + " fail, limit "
-                        + Shares.percent(situation.cdn(cdn).signals().maxErrorBp()));
+                .tooManyErrorsBp(target.spec())
+                .map(bp -> Shares.percent(bp) + " of the requests to " + target + " fail, limit "
+                        + Shares.percent(target.spec().signals().maxErrorBp()));
     }
 }

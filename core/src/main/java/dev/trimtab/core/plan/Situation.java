@@ -8,14 +8,15 @@ import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.name.Shares;
 import dev.trimtab.core.observe.LoadSignals;
-import dev.trimtab.core.spec.CdnKind;
 import dev.trimtab.core.spec.CdnSpec;
+import dev.trimtab.core.spec.FailbackSpec;
 import dev.trimtab.core.spec.NameSpec;
 import dev.trimtab.core.spec.Spec;
 import dev.trimtab.core.spec.TargetSpec;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +24,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.BiPredicate;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -61,7 +62,7 @@ public record Situation(
 
     /** Whether every target is healthy and in use, and nothing else can ask for a move: nearly always. */
     public boolean settled() {
-        if (current.isEmpty() || division != ShareDivision.WEIGHTS) {
+        if (current.isEmpty() || oneAnswer()) {
             return false;
         }
         Plan plan = current.get();
@@ -74,15 +75,16 @@ public record Situation(
             for (var target : name.targets()) {
                 weights += target.weight(region);
             }
-            for (var target : name.targets()) {
-                CdnId cdn = target.cdn();
+            for (var configured : name.targets()) {
+                Target target = target(region, configured.cdn());
+                int weight = configured.weight(region);
                 // Weights that need rounding are left to the full calculation.
-                if (held.of(cdn) * weights != (long) Shares.WHOLE * target.weight(region)
-                        || verdict(region, cdn).state() != Verdict.State.HEALTHY
-                        || !targetStates.in(region, cdn)
-                        || (target.weight(region) == 0 && cdn(cdn).warmBp() > 0)
-                        || barred(cdn).isPresent()
-                        || ending(cdn)) {
+                if (held.of(target.cdn()) * weights != (long) Shares.WHOLE * weight
+                        || !target.healthy()
+                        || !targetStates.in(region, target.cdn())
+                        || (weight == 0 && target.spec().warmBp() > 0)
+                        || target.barred().isPresent()
+                        || target.ending()) {
                     return false;
                 }
             }
@@ -130,29 +132,25 @@ public record Situation(
      * wins.
      */
     Situation withOneAnswer() {
-        if (division != ShareDivision.ONE_OF || current.isEmpty()) {
+        if (!oneAnswer() || current.isEmpty()) {
             return this;
         }
         Plan plan = current.get();
         TreeMap<RegionId, Shares> shares = new TreeMap<>(plan.shares());
-        shares.replaceAll((region, held) -> {
-            if (!regions.contains(region) || pin(region).isPresent()) {
-                return held;
-            }
-            Optional<CdnId> largest = held.bp().keySet().stream()
-                    .filter(cdn -> name.target(cdn).isPresent()
-                            && drain(region, cdn).isEmpty()
-                            && verdict(region, cdn).state().usable())
-                    .max(Comparator.comparingInt(held::of));
-            return largest.isEmpty() ? held : Shares.inProportion(Map.of(largest.get(), 1L));
-        });
+        shares.replaceAll((region, held) -> !regions.contains(region) || pinned(region)
+                ? held
+                : targets(region)
+                        .filter(target -> target.heldBp() > 0 && !target.drained() && target.usable())
+                        .max(Comparator.comparingInt(Target::heldBp))
+                        .map(largest -> Shares.inProportion(Map.of(largest.cdn(), 1L)))
+                        .orElse(held));
         return shares.equals(plan.shares()) ? this : after(new Plan(plan.name(), shares, plan.reasons()));
     }
 
     /** A copy in which every gate is open and every origin behind a gate is healthy. */
     Situation withOpenGates() {
         return copy(
-                assumedHealthy((region, cdn) -> gates.containsKey(cdn)),
+                assumedHealthy(target -> gates.containsKey(target.cdn())),
                 interventions,
                 current,
                 targetStates,
@@ -160,13 +158,23 @@ public record Situation(
                 now);
     }
 
+    /** A copy in which some targets count as healthy, and some have their users back. */
+    Situation assuming(Predicate<Target> healthy, Predicate<Target> back) {
+        TreeMap<TargetStates.Key, StateWithRelapses> states = new TreeMap<>();
+        allTargets().stream()
+                .filter(back)
+                .forEach(target -> states.put(target.key(), target.standing().with(new TargetState.In())));
+        return copy(assumedHealthy(healthy), interventions, current, targetStates.with(states), gates, now);
+    }
+
     /** Verdicts in which some targets count as healthy, whatever is known of them. Sorry pages have no health. */
-    SortedMap<RegionId, SortedMap<CdnId, Verdict>> assumedHealthy(BiPredicate<RegionId, CdnId> which) {
+    private SortedMap<RegionId, SortedMap<CdnId, Verdict>> assumedHealthy(Predicate<Target> which) {
         TreeMap<RegionId, SortedMap<CdnId, Verdict>> assumed = new TreeMap<>();
         for (RegionId region : regions) {
             TreeMap<CdnId, Verdict> all = new TreeMap<>(verdicts(region));
-            cdns().filter(cdn -> !sorryPage(cdn) && which.test(region, cdn))
-                    .forEach(cdn -> all.computeIfPresent(cdn, (same, verdict) -> verdict.assumedHealthy()));
+            probed(region)
+                    .filter(which)
+                    .forEach(target -> all.put(target.cdn(), target.verdict().assumedHealthy()));
             assumed.put(region, all);
         }
         return assumed;
@@ -180,11 +188,6 @@ public record Situation(
     /** A copy in which this plan is published. */
     Situation after(Plan plan) {
         return copy(verdicts, interventions, Optional.of(plan), targetStates, gates, now);
-    }
-
-    /** A copy with other verdicts and other states. */
-    Situation as(SortedMap<RegionId, SortedMap<CdnId, Verdict>> others, TargetStates states) {
-        return copy(others, interventions, current, states, gates, now);
     }
 
     /** A copy at another time, with other verdicts. */
@@ -203,41 +206,35 @@ public record Situation(
                 spec, name, regions, health, operators, published, changed, states, division, signals, closed, time);
     }
 
-    /** The CDNs of the name, in an order that does not depend on the configuration file. */
-    Stream<CdnId> cdns() {
-        return name.targets().stream().map(TargetSpec::cdn).sorted();
+    Target target(RegionId region, CdnId cdn) {
+        return new Target(this, region, cdn);
     }
 
-    CdnSpec cdn(CdnId cdn) {
-        return spec.cdn(cdn);
+    /** The targets in a region, in an order that does not depend on the configuration file. */
+    Stream<Target> targets(RegionId region) {
+        return name.targets().stream().map(TargetSpec::cdn).sorted().map(cdn -> target(region, cdn));
     }
 
-    boolean edge(CdnId cdn) {
-        return cdn(cdn).kind() == CdnKind.EDGE;
+    /** The same without sorry pages, which have no health. */
+    Stream<Target> probed(RegionId region) {
+        return targets(region).filter(target -> !target.sorryPage());
     }
 
-    boolean sorryPage(CdnId cdn) {
-        return cdn(cdn).kind() == CdnKind.STATIC;
-    }
-
-    int weight(RegionId region, CdnId cdn) {
-        return name.target(cdn).map(target -> target.weight(region)).orElse(0);
-    }
-
-    /** The share by its weight alone, in basis points. */
-    int configuredBp(RegionId region, CdnId cdn) {
-        return name.target(cdn).map(target -> name.configuredBp(region, target)).orElse(0);
-    }
-
-    /** Published share of a CDN in a region, in basis points. */
-    int publishedBp(RegionId region, CdnId cdn) {
-        return current.isEmpty() ? 0 : current.get().in(region).of(cdn);
+    /** The targets in all regions, in any order. Without streams, because every name needs them in every step. */
+    List<Target> allTargets() {
+        List<Target> all = new ArrayList<>(regions.size() * name.targets().size());
+        for (RegionId region : regions) {
+            for (TargetSpec target : name.targets()) {
+                all.add(target(region, target.cdn()));
+            }
+        }
+        return all;
     }
 
     /** A target with weight whose health is not known yet. */
-    Optional<CdnId> withoutVerdict(RegionId region) {
-        return cdns().filter(cdn -> weight(region, cdn) > 0)
-                .filter(cdn -> verdict(region, cdn).state() == Verdict.State.UNKNOWN)
+    Optional<Target> withoutVerdict(RegionId region) {
+        return targets(region)
+                .filter(target -> target.weight() > 0 && target.is(Verdict.State.UNKNOWN))
                 .findFirst();
     }
 
@@ -250,11 +247,6 @@ public record Situation(
         return Objects.requireNonNull(verdicts.get(region), "verdicts for every region");
     }
 
-    /** What is remembered of a CDN. */
-    StateWithRelapses standing(RegionId region, CdnId cdn) {
-        return targetStates.of(region, cdn);
-    }
-
     /**
      * A copy with the states that follow from what has changed since the last round. A region that is planned separately for the
      * first time starts like {@code default}. Where nothing keeps users away any more, they come in steps, but without a hold-down:
@@ -265,31 +257,28 @@ public record Situation(
             return this;
         }
         TreeMap<TargetStates.Key, StateWithRelapses> states = new TreeMap<>();
-        for (RegionId region : regions) {
-            boolean first = !current.get().shares().containsKey(region);
-            for (TargetSpec target : name.targets()) {
-                CdnId cdn = target.cdn();
-                StateWithRelapses standing = targetStates.of(first ? RegionId.DEFAULT : region, cdn);
-                boolean drained = standing.state() instanceof TargetState.Drained;
-                if (drained ? drain(region, cdn).isEmpty() : startsWithoutUsers(standing, region, cdn)) {
-                    states.put(new TargetStates.Key(region, cdn), withoutHoldDown(standing));
-                } else if (first) {
-                    states.put(new TargetStates.Key(region, cdn), standing);
-                }
+        for (Target target : allTargets()) {
+            boolean first = !current.get().shares().containsKey(target.region());
+            StateWithRelapses standing = targetStates.of(first ? RegionId.DEFAULT : target.region(), target.cdn());
+            boolean drained = standing.state() instanceof TargetState.Drained;
+            if (drained ? !target.drained() : startsWithoutUsers(standing, target)) {
+                states.put(target.key(), withoutHoldDown(standing));
+            } else if (first) {
+                states.put(target.key(), standing);
             }
         }
-        return states.isEmpty() ? this : as(verdicts, targetStates.with(states));
+        return states.isEmpty() ? this : copy(verdicts, interventions, current, targetStates.with(states), gates, now);
     }
 
     /** Whether a working target is about to get its first users. */
-    private boolean startsWithoutUsers(StateWithRelapses standing, RegionId region, CdnId cdn) {
+    private boolean startsWithoutUsers(StateWithRelapses standing, Target target) {
         return standing.state() instanceof TargetState.In
-                && division == ShareDivision.WEIGHTS
-                && publishedBp(region, cdn) == 0
-                && weight(region, cdn) > 0
-                && edge(cdn)
-                && pin(region).isEmpty()
-                && verdict(region, cdn).state() == Verdict.State.HEALTHY;
+                && !oneAnswer()
+                && target.heldBp() == 0
+                && target.weight() > 0
+                && target.edge()
+                && !pinned(target.region())
+                && target.healthy();
     }
 
     /** The state before a drain if the CDN had failed, otherwise one in which the hold-down is over. */
@@ -300,75 +289,68 @@ public record Situation(
         return standing.with(standing.state().out().orElse(rested));
     }
 
-    TargetState state(RegionId region, CdnId cdn) {
-        return standing(region, cdn).state();
-    }
-
     /**
      * Whether users left a target because it failed, and its verdict got lost after an operator's command: in a restart, or because
      * the vantages are silent. It may still be dead, and the operator could not know that probes would not tell.
      */
     public boolean mayStillFail(RegionId region, CdnId cdn, Intervention command) {
-        Verdict verdict = verdict(region, cdn);
-        return verdict.state() == Verdict.State.UNKNOWN
-                && verdict.since().isAfter(command.claim().since())
-                && state(region, cdn) instanceof TargetState.Out
-                && standing(region, cdn).afterFault();
-    }
-
-    /** Whether its users should leave: it fails, or an operator drains it. */
-    boolean leaving(RegionId region, CdnId cdn) {
-        return verdict(region, cdn).state() == Verdict.State.UNHEALTHY
-                || drain(region, cdn).isPresent();
-    }
-
-    /** Whether a target is in use, or its hold-down is over and its users return or are about to. */
-    boolean rested(RegionId region, CdnId cdn) {
-        return in(region, cdn)
-                || state(region, cdn) instanceof TargetState.Returning
-                || state(region, cdn)
-                        .returnsAt()
-                        .filter(at -> !now.isBefore(at))
-                        .isPresent();
-    }
-
-    boolean in(RegionId region, CdnId cdn) {
-        return state(region, cdn) instanceof TargetState.In;
+        Target target = target(region, cdn);
+        return target.is(Verdict.State.UNKNOWN)
+                && target.verdict().since().isAfter(command.claim().since())
+                && target.state() instanceof TargetState.Out
+                && target.standing().afterFault();
     }
 
     Optional<Intervention.Pin> pin(RegionId region) {
         return interventions.pinOf(name.name(), region);
     }
 
-    Optional<Intervention.Drain> drain(RegionId region, CdnId cdn) {
-        return interventions.drainOf(name.name(), region, cdn);
+    boolean pinned(RegionId region) {
+        return pin(region).isPresent();
     }
 
-    /** Why a CDN may not get more users; empty when it may. */
-    Optional<String> barred(CdnId cdn) {
-        return cdn(cdn).veto()
-                .map(reason -> "excluded by the configured veto: " + reason)
-                .or(() -> Optional.ofNullable(gates.get(cdn))
-                        .filter(gate -> !gate.passable())
-                        .map(OriginGate::sentence));
+    /** Whether a freeze holds this for the name. */
+    boolean frozen(Intervention.Freeze.Scope scope) {
+        return interventions.freezeOf(name.name(), scope).isPresent();
     }
 
-    /** Whether the contract with the CDN ends within a day. It then loses its users step by step. */
-    boolean ending(CdnId cdn) {
-        return leavesAt(cdn(cdn)).filter(at -> !now.isBefore(at)).isPresent();
+    /** Whether a provider holds one answer at a time, so that all users of a region move or none. */
+    public boolean oneAnswer() {
+        return division() == ShareDivision.ONE_OF;
     }
 
-    /** When a CDN with a configured end date starts to lose users. */
-    private static Optional<Instant> leavesAt(CdnSpec cdn) {
+    FailbackSpec failback() {
+        return name.failback();
+    }
+
+    boolean reached(Instant time) {
+        return !now.isBefore(time);
+    }
+
+    /** Whether the pause after a step lasts. */
+    boolean justStepped(Instant at) {
+        return !reached(at.plus(failback().stepEvery()));
+    }
+
+    /** Whether any remembered state matches, in any region. */
+    boolean anyState(Predicate<TargetState> which) {
+        return targetStates.byRegionAndCdn().values().stream()
+                .map(StateWithRelapses::state)
+                .anyMatch(which);
+    }
+
+    /** When a CDN starts to lose users because of its end date; {@link Instant#MAX} without one. */
+    static Instant leavesAt(CdnSpec cdn) {
         return cdn.endsOn()
-                .map(day -> day.atStartOfDay(ZoneOffset.UTC).toInstant().minus(ENDING_EARLY));
+                .map(day -> day.atStartOfDay(ZoneOffset.UTC).toInstant().minus(ENDING_EARLY))
+                .orElse(Instant.MAX);
     }
 
     /** When the next CDN starts to lose users because of its end date. */
     public static Instant nextEnd(Spec spec, NameSpec name, Instant now) {
         Instant next = Instant.MAX;
         for (TargetSpec target : name.targets()) {
-            Instant at = leavesAt(spec.cdn(target.cdn())).orElse(Instant.MAX);
+            Instant at = leavesAt(spec.cdn(target.cdn()));
             next = at.isAfter(now) && at.isBefore(next) ? at : next;
         }
         return next;
@@ -383,7 +365,7 @@ public record Situation(
 
     /** Cache misses do not count where all users move or none. */
     CapacityLimits.Use use() {
-        return division == ShareDivision.ONE_OF ? CapacityLimits.Use.DIRECT : CapacityLimits.Use.NORMAL;
+        return oneAnswer() ? CapacityLimits.Use.DIRECT : CapacityLimits.Use.NORMAL;
     }
 
     public CapacityLimits limits() {

@@ -52,11 +52,6 @@ public record StateWithRelapses(TargetState state, TargetState.Relapses relapses
         }
     }
 
-    /** Whether users left it, completely or partly, and do not return yet. */
-    public boolean away() {
-        return state instanceof TargetState.Away;
-    }
-
     /** Whether users left it because of a fault. After a drain or at a new weight, they come in steps without one. */
     public boolean afterFault() {
         return switch (state) {

@@ -1,0 +1,159 @@
+package dev.trimtab.core.plan;
+
+import dev.trimtab.core.gate.OriginGate;
+import dev.trimtab.core.health.Verdict;
+import dev.trimtab.core.intervention.Intervention;
+import dev.trimtab.core.name.CdnId;
+import dev.trimtab.core.name.RegionId;
+import dev.trimtab.core.spec.CdnKind;
+import dev.trimtab.core.spec.CdnSpec;
+import java.util.List;
+import java.util.Optional;
+
+/** One CDN of a name in one region, with what a situation knows of it. */
+record Target(Situation situation, RegionId region, CdnId cdn) {
+    TargetStates.Key key() {
+        return new TargetStates.Key(region, cdn);
+    }
+
+    CdnSpec spec() {
+        return situation.spec().cdn(cdn);
+    }
+
+    boolean edge() {
+        return spec().kind() == CdnKind.EDGE;
+    }
+
+    boolean sorryPage() {
+        return spec().kind() == CdnKind.STATIC;
+    }
+
+    int weight() {
+        return situation.name().target(cdn).map(target -> target.weight(region)).orElse(0);
+    }
+
+    /** The share by its weight alone, in basis points. */
+    int configuredBp() {
+        return situation
+                .name()
+                .configuredBp(region, situation.name().target(cdn).orElseThrow());
+    }
+
+    /** The published share, in basis points. */
+    int heldBp() {
+        return situation.current().isEmpty() ? 0 : shareIn(situation.current().get());
+    }
+
+    int shareIn(Plan plan) {
+        return plan.in(region).of(cdn);
+    }
+
+    /** Whether it has no weight, and serves users of other targets. */
+    boolean standsIn() {
+        return weight() == 0 && heldBp() > spec().warmBp();
+    }
+
+    Verdict verdict() {
+        return situation.verdict(region, cdn);
+    }
+
+    boolean is(Verdict.State health) {
+        return verdict().state() == health;
+    }
+
+    boolean healthy() {
+        return is(Verdict.State.HEALTHY);
+    }
+
+    boolean unhealthy() {
+        return is(Verdict.State.UNHEALTHY);
+    }
+
+    boolean usable() {
+        return verdict().state().usable();
+    }
+
+    /** What is remembered of it. */
+    StateWithRelapses standing() {
+        return situation.targetStates().of(region, cdn);
+    }
+
+    TargetState state() {
+        return standing().state();
+    }
+
+    boolean in() {
+        return state() instanceof TargetState.In;
+    }
+
+    boolean returning() {
+        return state() instanceof TargetState.Returning;
+    }
+
+    /** Whether it is in use, or its hold-down is over and its users return or are about to. */
+    boolean rested() {
+        return in()
+                || returning()
+                || state().returnsAt().filter(situation::reached).isPresent();
+    }
+
+    ReturnConditions returns() {
+        return new ReturnConditions(this);
+    }
+
+    Optional<Intervention.Drain> drain() {
+        return situation.interventions().drainOf(situation.name().name(), region, cdn);
+    }
+
+    boolean drained() {
+        return drain().isPresent();
+    }
+
+    /** Whether its users should leave: it fails, or an operator drains it. */
+    boolean leaving() {
+        return unhealthy() || drained();
+    }
+
+    /**
+     * Whether it is drained, but may keep or get users as a last resort: every drain of it allows that, it is healthy,
+     * and every edge that is not drained is unhealthy, one of them only since the drain began. The operator knew about
+     * those that were unhealthy before.
+     */
+    boolean lastResort() {
+        List<Intervention.Drain> drains = situation.interventions().active().stream()
+                .filter(Intervention.Drain.class::isInstance)
+                .map(Intervention.Drain.class::cast)
+                .filter(drain -> drain.covers(situation.name().name(), region, cdn))
+                .toList();
+        List<Target> others = situation
+                .targets(region)
+                .filter(other -> other.edge() && !other.drained())
+                .toList();
+        return !drains.isEmpty()
+                && drains.stream().allMatch(Intervention.Drain::lastResort)
+                && healthy()
+                && others.stream().allMatch(Target::unhealthy)
+                && others.stream()
+                        .anyMatch(other -> !situation.targetStates().failedBefore(other.verdict(), drains.getFirst()));
+    }
+
+    /** Why it may not get more users; empty when it may. */
+    Optional<String> barred() {
+        return spec().veto()
+                .map(reason -> "excluded by the configured veto: " + reason)
+                .or(() -> Optional.ofNullable(situation.gates().get(cdn))
+                        .filter(gate -> !gate.passable())
+                        .map(OriginGate::sentence));
+    }
+
+    /** Whether the contract with the CDN ends within a day. It then loses its users step by step. */
+    boolean ending() {
+        return situation.reached(Situation.leavesAt(spec()));
+    }
+
+    /** The name of the CDN, for reasons. */
+    @Override
+    public String toString() {
+        return cdn.toString();
+    }
+}
