@@ -7,14 +7,15 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.stream.IntStream;
 
 /**
  * Moves users to the targets that have room for them. When a limit binds, all regions move the same part of their users,
@@ -106,33 +107,22 @@ final class Allocation {
 
     /** Moves as many users as there is room for. Returns those who stay. */
     List<Users> move(List<Users> all) {
-        return rest(all, place(all));
+        return move(all, Users::from);
     }
 
-    private static List<Users> rest(List<Users> all, int... left) {
-        return IntStream.range(0, left.length)
-                .filter(i -> left[i] > 0)
-                .mapToObj(i -> all.get(i).left(left[i]))
-                .toList();
-    }
-
-    /** Returns how many of each stay. */
-    private int[] place(List<Users> all) {
+    /** @param source the target whose share the users are still part of */
+    private List<Users> move(List<Users> all, Function<Users, Optional<CdnId>> source) {
         full.clear();
-        int[] left = all.stream().mapToInt(Users::bp).toArray();
-        int groups = all.stream().mapToInt(users -> users.to().size()).max().orElse(0);
-        for (int group = 0; group < groups; group++) {
-            List<Flow> flows = new ArrayList<>();
-            for (int i = 0; i < left.length; i++) {
-                if (group < all.get(i).to().size()) {
-                    flows.add(new Flow(
-                            i, all.get(i).left(left[i]), all.get(i).to().get(group)));
-                }
-            }
+        List<Flow> flows =
+                all.stream().map(users -> new Flow(users, source.apply(users))).toList();
+        while (flows.stream().anyMatch(flow -> flow.groups.hasNext())) {
+            flows.forEach(Flow::nextGroup);
             fill(flows);
-            flows.forEach(flow -> left[flow.number] = flow.leftBp);
         }
-        return left;
+        return flows.stream()
+                .filter(flow -> flow.leftBp > 0)
+                .map(flow -> flow.users.left(flow.leftBp))
+                .toList();
     }
 
     /**
@@ -205,11 +195,7 @@ final class Allocation {
         }
         waiting.forEach(users -> in(users.region()).merge(users.from().orElseThrow(), -users.bp(), Integer::sum));
         move(leaving);
-        List<Users> left = rest(
-                waiting,
-                place(waiting.stream()
-                        .map(users -> new Users(users.region(), Optional.empty(), users.bp(), users.to()))
-                        .toList()));
+        List<Users> left = move(waiting, users -> Optional.empty());
         left.forEach(users -> in(users.region()).merge(users.from().orElseThrow(), users.bp(), Integer::sum));
         return left;
     }
@@ -236,18 +222,23 @@ final class Allocation {
         }
     }
 
-    /** Users on their way to one group of targets. */
+    /** Users on their way to one group of targets after the other. */
     private static final class Flow {
-        private final int number;
         private final Users users;
-        private final List<CdnId> to;
+        private final Optional<CdnId> from;
+        private final Iterator<List<CdnId>> groups;
+        private List<CdnId> to = List.of();
         private int leftBp;
 
-        Flow(int number, Users users, List<CdnId> to) {
-            this.number = number;
+        Flow(Users users, Optional<CdnId> from) {
             this.users = users;
-            this.to = new ArrayList<>(to);
+            this.from = from;
+            this.groups = users.to().iterator();
             this.leftBp = users.bp();
+        }
+
+        void nextGroup() {
+            to = new ArrayList<>(groups.hasNext() ? groups.next() : List.of());
         }
     }
 
@@ -262,7 +253,7 @@ final class Allocation {
             List<SortedMap<CdnId, Integer>> wanted = new ArrayList<>();
             for (Flow flow : open) {
                 SortedMap<CdnId, Integer> gains = all.divide(flow.leftBp, flow.users.region(), flow.to);
-                gains.forEach((cdn, bp) -> all.move(flow.users.region(), flow.users.from(), cdn, bp));
+                gains.forEach((cdn, bp) -> all.move(flow.users.region(), flow.from, cdn, bp));
                 wanted.add(gains);
             }
             CapacityLimits.Fit fit = limits.fit(shares, all.shares, use);
@@ -272,7 +263,7 @@ final class Allocation {
                 Flow flow = open.get(i);
                 wanted.get(i).forEach((cdn, bp) -> {
                     int moved = (int) Math.floor(bp * part + 1e-9);
-                    move(flow.users.region(), flow.users.from(), cdn, moved);
+                    move(flow.users.region(), flow.from, cdn, moved);
                     flow.leftBp -= moved;
                 });
             }
@@ -281,15 +272,15 @@ final class Allocation {
             }
             CapacityLimits.Limit limit = fit.by().get();
             full.add(limit);
-            open.forEach(flow -> flow.to.removeIf(cdn -> loads(limit, flow.users, cdn)));
+            open.forEach(flow -> flow.to.removeIf(cdn -> loads(limit, flow, cdn)));
         }
     }
 
     /** Whether users load a limit more on this target than where they come from. */
-    private static boolean loads(CapacityLimits.Limit limit, Users users, CdnId on) {
-        double before =
-                users.from().map(from -> limit.cost(users.region(), from)).orElse(0.0);
-        return limit.cost(users.region(), on) > before + 1e-9;
+    private static boolean loads(CapacityLimits.Limit limit, Flow flow, CdnId on) {
+        RegionId region = flow.users.region();
+        return limit.cost(region, on)
+                > flow.from.map(from -> limit.cost(region, from)).orElse(0.0) + 1e-9;
     }
 
     private void move(RegionId region, Optional<CdnId> from, CdnId to, int bp) {

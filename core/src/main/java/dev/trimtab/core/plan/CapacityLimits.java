@@ -7,10 +7,8 @@ import dev.trimtab.core.name.Shares;
 import dev.trimtab.core.observe.LoadSignals;
 import dev.trimtab.core.spec.CdnKind;
 import dev.trimtab.core.spec.CdnSpec;
-import dev.trimtab.core.spec.NameSpec;
 import dev.trimtab.core.spec.Spec;
 import dev.trimtab.core.spec.TargetSpec;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -55,10 +53,8 @@ public final class CapacityLimits {
     /** From this configured share on, the hit ratio of a working CDN shows what is usual for the name. */
     private static final int TYPICAL_BP = 1_000;
 
-    private final Spec spec;
-    private final NameSpec name;
+    private final Situation situation;
     private final LoadSignals signals;
-    private final SortedMap<RegionId, SortedMap<CdnId, Verdict>> verdicts;
     private final boolean demandMoves;
     private final List<Limit> limits = new ArrayList<>();
 
@@ -120,41 +116,25 @@ public final class CapacityLimits {
         }
     }
 
-    /**
-     * @param targetStates states of the CDNs, to estimate caches without a reported hit ratio
-     * @param current the published shares
-     */
-    public CapacityLimits(
-            Spec spec,
-            NameSpec name,
-            List<RegionId> regions,
-            LoadSignals signals,
-            SortedMap<RegionId, SortedMap<CdnId, Verdict>> verdicts,
-            TargetStates targetStates,
-            Optional<Plan> current,
-            Instant now) {
-        this.spec = spec;
-        this.name = name;
-        this.signals = signals;
-        this.verdicts = verdicts;
+    CapacityLimits(Situation situation) {
+        this.situation = situation;
+        this.signals = situation.signals();
         this.demandMoves = signals.demand() != LoadSignals.NONE.demand()
                 || !signals.totalRps().isEmpty();
+        List<CdnSpec> cdns = new ArrayList<>();
+        int origins = 0;
+        for (TargetSpec target : situation.name().targets()) {
+            cdns.add(situation.spec().cdn(target.cdn()));
+            origins += cdns.getLast().kind() == CdnKind.ORIGIN ? 1 : 0;
+        }
         TreeMap<RegionId, SortedMap<CdnId, Double>> misses = new TreeMap<>();
         // With several origins, cache misses cannot be assigned to one of them.
-        int origins = 0;
-        for (TargetSpec target : name.targets()) {
-            origins += spec.cdn(target.cdn()).kind() == CdnKind.ORIGIN ? 1 : 0;
-        }
         if (origins == 1) {
-            regions.forEach(region -> misses.put(region, misses(region, targetStates, current, now)));
+            situation.regions().forEach(region -> misses.put(region, misses(region)));
         }
-        List<SortedMap<RegionId, Double>> views = views(regions);
-        for (SortedMap<RegionId, Double> users : views) {
-            name.targets().forEach(target -> addTotal(spec.cdn(target.cdn()), users, misses));
-        }
-        for (SortedMap<RegionId, Double> users : views) {
-            name.targets().forEach(target -> addRegional(spec.cdn(target.cdn()), users));
-        }
+        List<SortedMap<RegionId, Double>> views = views(situation.spec(), situation.regions());
+        views.forEach(users -> cdns.forEach(cdn -> addTotal(cdn, users, misses)));
+        views.forEach(users -> cdns.forEach(cdn -> addRegional(cdn, users)));
     }
 
     /** Adds the limits of a CDN for all regions together: of its share, and in requests per second. */
@@ -238,7 +218,7 @@ public final class CapacityLimits {
     public double withHeadroom(Limit limit) {
         return limit.limitBp()
                 * Shares.WHOLE
-                / (Shares.WHOLE - spec.cdn(limit.cdn()).headroomBp());
+                / (Shares.WHOLE - situation.spec().cdn(limit.cdn()).headroomBp());
     }
 
     /** The limits of origins, one for each assumption about how users are spread over regions. */
@@ -261,8 +241,9 @@ public final class CapacityLimits {
     }
 
     private SortedSet<CdnId> targets(Predicate<CdnSpec> which) {
-        return name.targets().stream()
-                .map(target -> spec.cdn(target.cdn()))
+        return situation
+                .targets(RegionId.DEFAULT)
+                .map(Target::spec)
                 .filter(which)
                 .map(CdnSpec::id)
                 .collect(Collectors.toCollection(TreeSet::new));
@@ -350,7 +331,7 @@ public final class CapacityLimits {
      * users. This is safe but imprecise. When they are configured, a region without users does not count; that can also
      * be {@code default}.
      */
-    private List<SortedMap<RegionId, Double>> views(List<RegionId> regions) {
+    private static List<SortedMap<RegionId, Double>> views(Spec spec, List<RegionId> regions) {
         if (regions.size() > 1 && regions.stream().anyMatch(region -> spec.usersBp(region) > 0)) {
             TreeMap<RegionId, Double> users = new TreeMap<>();
             regions.forEach(region -> users.put(region, spec.usersShare(regions, region)));
@@ -362,45 +343,52 @@ public final class CapacityLimits {
     }
 
     /** The part of each CDN's requests in a region that goes to the origin. */
-    private SortedMap<CdnId, Double> misses(
-            RegionId region, TargetStates targetStates, Optional<Plan> current, Instant now) {
+    private SortedMap<CdnId, Double> misses(RegionId region) {
         TreeMap<CdnId, Double> misses = new TreeMap<>();
-        for (TargetSpec target : name.targets()) {
-            CdnSpec cdn = spec.cdn(target.cdn());
-            if (cdn.kind() == CdnKind.ORIGIN) {
-                continue;
-            }
-            // The few requests of probes and robots say nothing about the cache that users would find.
-            boolean idle = signals.readings().containsKey(cdn.id())
-                    && current.stream()
-                            .flatMap(plan -> plan.shares().values().stream())
-                            .allMatch(shares -> shares.of(cdn.id()) == 0);
-            signals.hitRatioOf(cdn.id())
-                    .filter(ratio -> !idle || cdn.cache().isEmpty())
-                    .or(() -> cdn.cache().map(cache -> hitRatio(cache, region, cdn.id(), targetStates, current, now)))
-                    .ifPresent(ratio -> misses.put(cdn.id(), 1 - ratio));
+        for (TargetSpec target : situation.name().targets()) {
+            hitRatio(situation.target(region, target.cdn())).ifPresent(ratio -> misses.put(target.cdn(), 1 - ratio));
         }
-        double typical = typicalMisses(region, misses, targetStates);
-        misses.replaceAll((cdn, part) ->
-                dead(region, cdn) && signals.hitRatioOf(cdn).isPresent()
-                        ? Math.min(part, Math.max(typical, 1 - usualHitRatio(spec.cdn(cdn))))
-                        : part);
+        double typical = typicalMisses(region, misses);
+        misses.replaceAll((cdn, part) -> dead(region, cdn)
+                        && signals.hitRatioOf(cdn).isPresent()
+                ? Math.min(
+                        part,
+                        Math.max(typical, 1 - usualHitRatio(situation.spec().cdn(cdn))))
+                : part);
         return misses;
+    }
+
+    /** The reported hit ratio, or the expected one: that rises with the time and the share that the CDN has served. */
+    private Optional<Double> hitRatio(Target target) {
+        CdnSpec cdn = target.spec();
+        if (cdn.kind() == CdnKind.ORIGIN) {
+            return Optional.empty();
+        }
+        Optional<Plan> current = situation.current();
+        // The few requests of probes and robots say nothing about the cache that users would find.
+        boolean idle = signals.readings().containsKey(cdn.id())
+                && current.stream()
+                        .flatMap(plan -> plan.shares().values().stream())
+                        .allMatch(shares -> shares.of(cdn.id()) == 0);
+        return signals.hitRatioOf(cdn.id())
+                .filter(ratio -> !idle || cdn.cache().isEmpty())
+                .or(() -> cdn.cache().map(cache -> {
+                    int share = current.map(target::shareIn).orElse(Shares.WHOLE);
+                    return cache.cold()
+                            + target.standing().cache().at(share, situation.now()) * (cache.warm() - cache.cold());
+                }));
     }
 
     /**
      * The most misses among the working CDNs in use. A dead one is not assumed to have had fewer: a failover to these would then
      * seem to load the origin more than before, and stop at its limit.
      */
-    private double typicalMisses(RegionId region, SortedMap<CdnId, Double> misses, TargetStates targetStates) {
+    private double typicalMisses(RegionId region, SortedMap<CdnId, Double> misses) {
         double most = 0;
-        for (TargetSpec target : name.targets()) {
-            CdnId cdn = target.cdn();
-            if (misses.containsKey(cdn)
-                    && !dead(region, cdn)
-                    && targetStates.of(region, cdn).state() instanceof TargetState.In
-                    && name.configuredBp(region, target) >= TYPICAL_BP) {
-                most = Math.max(most, misses.get(cdn));
+        for (Map.Entry<CdnId, Double> miss : misses.entrySet()) {
+            Target target = situation.target(region, miss.getKey());
+            if (!dead(region, target.cdn()) && target.in() && target.configuredBp() >= TYPICAL_BP) {
+                most = Math.max(most, miss.getValue());
             }
         }
         return most;
@@ -408,25 +396,14 @@ public final class CapacityLimits {
 
     /** The errors of a dead CDN lower its hit ratio, but they are no requests to the origin. */
     private boolean dead(RegionId region, CdnId cdn) {
-        Verdict verdict =
-                verdicts.getOrDefault(region, Collections.emptySortedMap()).get(cdn);
+        Verdict verdict = situation
+                .verdicts()
+                .getOrDefault(region, Collections.emptySortedMap())
+                .get(cdn);
         return verdict != null && verdict.state() == Verdict.State.UNHEALTHY;
     }
 
     private static double usualHitRatio(CdnSpec cdn) {
         return cdn.cache().map(CdnSpec.Cache::warm).orElse(USUAL_HIT_RATIO);
-    }
-
-    /** The expected hit ratio: it rises with the time and the share that the CDN has served. */
-    private static double hitRatio(
-            CdnSpec.Cache cache,
-            RegionId region,
-            CdnId cdn,
-            TargetStates targetStates,
-            Optional<Plan> current,
-            Instant now) {
-        int share = current.map(plan -> plan.in(region).of(cdn)).orElse(Shares.WHOLE);
-        double warm = targetStates.of(region, cdn).cache().at(share, now);
-        return cache.cold() + warm * (cache.warm() - cache.cold());
     }
 }

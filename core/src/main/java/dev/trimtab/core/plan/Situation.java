@@ -369,6 +369,6 @@ public record Situation(
     }
 
     public CapacityLimits limits() {
-        return new CapacityLimits(spec, name, regions, signals, verdicts, targetStates, current, now);
+        return new CapacityLimits(this);
     }
 }

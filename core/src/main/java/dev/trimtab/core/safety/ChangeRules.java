@@ -7,7 +7,6 @@ import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.name.Shares;
 import dev.trimtab.core.name.SteeredName;
 import dev.trimtab.core.plan.Move;
-import dev.trimtab.core.plan.ShareDivision;
 import dev.trimtab.core.safety.SafetyContext.ProviderProgress;
 import dev.trimtab.core.spec.CdnKind;
 import dev.trimtab.core.spec.TargetSpec;
@@ -100,7 +99,7 @@ final class ChangeRules {
         if (input.move() != Move.RETURN) {
             return RETURN_PER_CHANGE.allows("applies to returns only");
         }
-        if (input.situation().division() == ShareDivision.ONE_OF) {
+        if (input.situation().oneAnswer()) {
             return RETURN_PER_CHANGE.allows("a provider holds one answer at a time, so a return has no steps");
         }
         int limit = input.name().limits().returnPerChangeBp();

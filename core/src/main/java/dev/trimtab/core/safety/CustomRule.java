@@ -33,23 +33,22 @@ final class CustomRule {
                 && input.targets(CdnKind.ORIGIN).findAny().isEmpty()) {
             return rule.allows("no target of the name is an origin");
         }
-        Facts.Value value = new Facts(input).of(spec.fact(), spec.cdn());
-        return switch (value) {
-            case Facts.Value.NotKnown unknown
-            when input.move() == Move.OPERATOR ->
-                rule.allows(spec.subject() + " is unknown: " + unknown.why() + "; an operator's own move is allowed");
-            case Facts.Value.NotKnown unknown
-            when spec.fact().ofOriginLoad() && leavesOriginsAlone(input) ->
-                rule.allows(spec.subject() + " is unknown: " + unknown.why()
-                        + "; this change sends no more users to an origin");
-            case Facts.Value.NotKnown unknown
-            when failover(input) && lacksSignal(input) ->
-                rule.allows(spec.subject() + " is unknown: " + unknown.why()
-                        + "; a signal without a value holds no failover");
-            case Facts.Value.NotKnown unknown ->
-                rule.holds(spec.subject() + " is unknown: " + unknown.why(), "a known value of " + spec.subject());
+        return switch (new Facts(input).of(spec.fact(), spec.cdn())) {
+            case Facts.Value.NotKnown(String why) -> unknown(input, spec.subject() + " is unknown: " + why);
             case Facts.Value.Range range -> known(input, range);
         };
+    }
+
+    private RuleResult unknown(SafetyReview.Input input, String why) {
+        if (input.move() == Move.OPERATOR) {
+            return rule.allows(why + "; an operator's own move is allowed");
+        }
+        if (spec.fact().ofOriginLoad() && leavesOriginsAlone(input)) {
+            return rule.allows(why + "; this change sends no more users to an origin");
+        }
+        return failover(input) && lacksSignal(input)
+                ? rule.allows(why + "; a signal without a value holds no failover")
+                : rule.holds(why, "a known value of " + spec.subject());
     }
 
     private static boolean failover(SafetyReview.Input input) {

@@ -2,6 +2,7 @@ package dev.trimtab.core.safety;
 
 import dev.trimtab.core.health.Verdict;
 import dev.trimtab.core.intervention.Intervention;
+import dev.trimtab.core.intervention.Intervention.Freeze.Scope;
 import dev.trimtab.core.intervention.Interventions;
 import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.RegionId;
@@ -14,6 +15,7 @@ import dev.trimtab.core.plan.PlanReasons;
 import dev.trimtab.core.plan.Planner;
 import dev.trimtab.core.plan.Situation;
 import dev.trimtab.core.plan.Why;
+import dev.trimtab.core.safety.Decision.Disposition;
 import dev.trimtab.core.spec.FailbackSpec;
 import dev.trimtab.core.spec.NameSpec;
 import java.time.Instant;
@@ -25,6 +27,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -62,13 +65,14 @@ public final class Decider {
             SafetyContext context,
             Optional<String> approved,
             Optional<Long> fence) {
-        private Input with(Situation other) {
-            return new Input(other, changes, context, approved, fence);
-        }
-
         public SafetyReview.Input review(Optional<Plan> before, Plan wanted, Move move) {
             Set<String> overridden = move == Move.OPERATOR ? overridden(before, wanted) : Set.of();
             return new SafetyReview.Input(situation, before, wanted, move, changes, overridden, context);
+        }
+
+        private List<RuleResult> examine(Planner.Proposal moves) {
+            return SafetyReview.examine(
+                    review(moves.base(), moves.plan(), moves.why().move()));
         }
 
         /** An override counts only for the users that its own drain or pin moves. */
@@ -87,26 +91,20 @@ public final class Decider {
      * @param moves that the decision is about; empty when nothing asks for any
      * @param situation with only those drains and pins that no rule holds
      */
-    public record Outcome(Decision decision, Optional<Planner.Proposal> moves, Situation situation) {
-        private boolean is(Decision.Disposition disposition) {
-            return decision.disposition() == disposition;
-        }
-    }
+    public record Outcome(Decision decision, Optional<Planner.Proposal> moves, Situation situation) {}
 
     public static Outcome decide(Input input) {
-        if (input.situation().settled()) {
-            Plan current = input.situation().current().orElseThrow();
-            return kept(input, PlanReasons.configured(current), AS_PLANNED);
+        Situation situation = input.situation();
+        if (situation.settled()) {
+            return kept(input, PlanReasons.configured(situation.current().orElseThrow()), AS_PLANNED);
         }
         Decider all = new Decider(input);
-        boolean intervened = input.situation().current().isPresent()
-                && input.situation()
-                        .interventions()
-                        .changeSharesOf(input.situation().name().name());
-        if (!intervened) {
+        if (situation.current().isEmpty()
+                || !situation.interventions().changeSharesOf(situation.name().name())) {
             return all.decide();
         }
-        Decider rest = new Decider(input.with(input.situation().with(all.inForce())));
+        Decider rest = new Decider(
+                new Input(situation.with(all.inForce()), input.changes, input.context, input.approved, input.fence));
         rest.heldInterventions.addAll(all.heldInterventions);
         return rest.decide();
     }
@@ -133,9 +131,7 @@ public final class Decider {
      * @param alone the decision as if no other name was moving
      */
     public static Outcome withOtherNames(Input input, Outcome alone) {
-        Planner.Proposal moves = alone.moves().orElseThrow();
-        List<RuleResult> results = SafetyReview.examine(
-                input.review(moves.base(), moves.plan(), moves.why().move()));
+        List<RuleResult> results = input.examine(alone.moves().orElseThrow());
         return hold(results).isPresent() == alone.decision().holds()
                 ? new Outcome(alone.decision().with(results), alone.moves(), alone.situation())
                 : decide(input);
@@ -145,17 +141,19 @@ public final class Decider {
         Optional<Outcome> waits = Optional.empty();
         for (Why why : Why.values()) {
             Optional<Outcome> next = decide(why);
-            if (next.filter(outcome -> outcome.is(Decision.Disposition.WRITE)).isPresent()) {
-                return next.get();
+            if (is(next, Disposition.WRITE)) {
+                return next.orElseThrow();
             }
             // An operator can do something about a plan that waits for approval.
-            boolean first = waits.isEmpty()
-                    || (waits.get().is(Decision.Disposition.HOLD)
-                            && next.filter(outcome -> outcome.is(Decision.Disposition.AWAIT_APPROVAL))
-                                    .isPresent());
-            waits = first ? next : waits;
+            if (waits.isEmpty() || (is(waits, Disposition.HOLD) && is(next, Disposition.AWAIT_APPROVAL))) {
+                waits = next;
+            }
         }
         return waits.orElseGet(this::unchanged);
+    }
+
+    private static boolean is(Optional<Outcome> outcome, Disposition disposition) {
+        return outcome.isPresent() && outcome.get().decision().disposition() == disposition;
     }
 
     /** The moves for one reason, without those that a safety rule holds. */
@@ -164,7 +162,7 @@ public final class Decider {
         Optional<Outcome> held = why == Why.OPERATOR
                 ? heldInterventions.stream()
                         .reduce(Decision::and)
-                        .map(all -> new Outcome(all, Optional.empty(), input.situation()))
+                        .map(all -> new Outcome(all, Optional.empty(), situation))
                 : Optional.empty();
         while (true) {
             Optional<Planner.Proposal> proposed = planner.propose(why, refused);
@@ -175,7 +173,7 @@ public final class Decider {
                 return held;
             }
             Planner.Proposal moves = proposed.get();
-            List<RuleResult> results = examine(moves);
+            List<RuleResult> results = input.examine(moves);
             Optional<RuleResult> hold = hold(results);
             if (hold.isEmpty() && !moves.early().isEmpty()) {
                 for (RegionId region : moves.early()) {
@@ -184,8 +182,9 @@ public final class Decider {
                 continue;
             }
             Plan wanted = PlanReasons.explained(situation, moves.plan(), planner.notes());
-            Outcome outcome = decided(
-                    wanted, moves.why().move(), allowed(moves, wanted), because(wanted), results, Optional.of(moves));
+            Decision decision =
+                    decided(situation, wanted, moves.why().move(), allowed(moves, wanted), because(wanted), results);
+            Outcome outcome = new Outcome(decision, proposed, situation);
             if (hold.isEmpty()) {
                 return Optional.of(outcome);
             }
@@ -217,7 +216,7 @@ public final class Decider {
             List<Intervention> accepted = new ArrayList<>();
             Optional<Decision> held = Optional.empty();
             for (RegionId region : situation.regions()) {
-                Optional<Decision> hold = held(one, region, older).map(Outcome::decision);
+                Optional<Decision> hold = held(one, region, older);
                 held = held.or(() -> hold);
                 if (hold.isEmpty() && covers(one, region)) {
                     accepted.add(one.in(situation.name().name(), region));
@@ -237,32 +236,35 @@ public final class Decider {
         };
     }
 
-    private Optional<Outcome> held(Intervention one, RegionId region, Interventions older) {
+    private Optional<Decision> held(Intervention one, RegionId region, Interventions older) {
         Plan current = situation.withoutRemovedRegions();
-        Plan asked = current;
-        List<RuleResult> results = List.of();
         if (one instanceof Intervention.Drain drain && current.in(region).of(drain.cdn()) > 0) {
             // The API refuses it, too.
-            TreeMap<RegionId, SortedMap<CdnId, Verdict>> here =
-                    new TreeMap<>(Map.of(region, situation.verdicts().getOrDefault(region, new TreeMap<>())));
-            results =
-                    LastEdge.against(drain, situation.spec(), situation.name(), here, situation.targetStates(), older)
-                            .stream()
-                            .toList();
-        } else if (one instanceof Intervention.Pin pin && newest(pin, region)) {
-            asked = current.with(region, pin.shares());
-            if (!asked.sameSharesAs(current)) {
-                SafetyReview.Input review = input.review(Optional.of(current), asked, Move.OPERATOR);
-                results = toNewFault(pin, region).map(List::of).orElseGet(() -> SafetyReview.examine(review));
-            }
+            SortedMap<RegionId, SortedMap<CdnId, Verdict>> here =
+                    new TreeMap<>(Map.of(region, situation.verdicts(region)));
+            return LastEdge.against(drain, situation.spec(), situation.name(), here, situation.targetStates(), older)
+                    .flatMap(hold -> refused(current, List.of(hold)));
         }
-        Optional<RuleResult> hold = hold(results);
-        if (hold.isEmpty()) {
-            return Optional.empty();
+        if (one instanceof Intervention.Pin pin
+                && newest(pin, region)
+                && !pin.shares().equals(current.shares().get(region))) {
+            Plan asked = current.with(region, pin.shares());
+            SafetyReview.Input review = input.review(Optional.of(current), asked, Move.OPERATOR);
+            return refused(asked, toNewFault(pin, region).map(List::of).orElseGet(() -> SafetyReview.examine(review)));
         }
-        Plan wanted = PlanReasons.explained(situation, asked, notes);
-        return Optional.of(decided(
-                wanted, Move.OPERATOR, Decision.Disposition.HOLD, hold.get().reason(), results, Optional.empty()));
+        return Optional.empty();
+    }
+
+    /** The decision about an operator's plan, if a rule holds it. */
+    private Optional<Decision> refused(Plan asked, List<RuleResult> results) {
+        return hold(results)
+                .map(hold -> decided(
+                        situation,
+                        PlanReasons.explained(situation, asked, notes),
+                        Move.OPERATOR,
+                        Disposition.HOLD,
+                        hold.reason(),
+                        results));
     }
 
     /** A pin that is not published yet gives no more users to a target that has failed since. No override changes this. */
@@ -287,31 +289,29 @@ public final class Decider {
         return situation.interventions().pinOf(situation.name().name(), region).equals(Optional.of(pin));
     }
 
-    /** A decision that a rule holds, if one of the results says so. */
-    private Outcome decided(
+    /** A decision with this disposition, unless one of the results holds it. */
+    private static Decision decided(
+            Situation situation,
             Plan wanted,
             Move move,
-            Decision.Disposition disposition,
+            Disposition disposition,
             String because,
-            List<RuleResult> results,
-            Optional<Planner.Proposal> moves) {
+            List<RuleResult> results) {
         Optional<RuleResult> hold = hold(results);
-        Decision decision = new Decision(
+        return new Decision(
                 situation.current(),
                 Optional.of(wanted),
                 move,
                 hold,
-                hold.isPresent() ? Decision.Disposition.HOLD : disposition,
+                hold.isPresent() ? Disposition.HOLD : disposition,
                 because,
                 situation.now(),
                 situation.verdicts(),
                 results);
-        return new Outcome(decision, moves, situation);
     }
 
-    private List<RuleResult> examine(Planner.Proposal moves) {
-        return SafetyReview.examine(
-                input.review(moves.base(), moves.plan(), moves.why().move()));
+    private boolean holds(Planner.Proposal moves) {
+        return hold(input.examine(moves)).isPresent();
     }
 
     /** What to leave out when a rule holds the moves: the regions that it holds, or the target that it refuses. */
@@ -320,7 +320,7 @@ public final class Decider {
         Planner.Refused next = refused;
         if (regions.size() > 1) {
             for (RegionId region : regions) {
-                if (hold(examine(moves.in(region))).isPresent()) {
+                if (holds(moves.in(region))) {
                     next = next.with(region);
                 }
             }
@@ -330,7 +330,7 @@ public final class Decider {
         for (CdnId cdn : gaining(moves, region)) {
             Planner.Refused without = refused.with(region, cdn);
             if (planner.propose(moves.why(), without)
-                    .filter(other -> hold(examine(other)).isEmpty())
+                    .filter(other -> !holds(other))
                     .isPresent()) {
                 return without;
             }
@@ -343,9 +343,10 @@ public final class Decider {
     }
 
     private static List<CdnId> gaining(Planner.Proposal moves, RegionId region) {
-        return moves.plan().in(region).bp().keySet().stream()
-                .filter(cdn -> moves.plan().in(region).of(cdn)
-                        > moves.base().map(before -> before.in(region).of(cdn)).orElse(0))
+        Shares before = moves.base().orElseThrow().in(region);
+        Shares after = moves.plan().in(region);
+        return after.bp().keySet().stream()
+                .filter(cdn -> after.of(cdn) > before.of(cdn))
                 .toList();
     }
 
@@ -378,40 +379,35 @@ public final class Decider {
     private Outcome unchanged() {
         if (situation.current().isEmpty()) {
             String because = summary(joined(notes));
-            return new Outcome(
-                    new Decision(
-                            Optional.empty(),
-                            Why.FIRST.move(),
-                            Optional.of(missing(because)),
-                            Decision.Disposition.HOLD,
-                            because,
-                            situation.now()),
+            Decision waits = new Decision(
                     Optional.empty(),
-                    situation);
+                    Move.FIRST,
+                    Optional.of(missing(because)),
+                    Disposition.HOLD,
+                    because,
+                    situation.now());
+            return new Outcome(waits, Optional.empty(), situation);
         }
         Plan current = PlanReasons.explained(situation, situation.withoutRemovedRegions(), notes);
         if (TargetRules.allTargetsFail(situation.spec(), situation.name(), situation.verdicts())) {
             List<RuleResult> results = SafetyReview.examine(input.review(situation.current(), current, Move.REBALANCE));
-            if (hold(results).isPresent()) {
-                return decided(
-                        current, Move.REBALANCE, Decision.Disposition.HOLD, AS_PLANNED, results, Optional.empty());
+            Decision held = decided(situation, current, Move.REBALANCE, Disposition.KEEP, AS_PLANNED, results);
+            if (held.holds()) {
+                return new Outcome(held, Optional.empty(), situation);
             }
         }
-        return kept(input, current, because(current, whereUsersFail(current)));
+        return kept(input, current, whyKept(current));
     }
 
-    private Set<RegionId> whereUsersFail(Plan current) {
-        return situation.regions().stream()
+    /** Why the published plan stays; and why users stay on a failing target, if there are any. */
+    private String whyKept(Plan current) {
+        SortedMap<RegionId, String> reasons = joined(current.reasons());
+        Set<RegionId> failing = situation.regions().stream()
                 .flatMap(region -> situation.verdicts(region).values().stream())
                 .filter(verdict -> verdict.state().fails()
                         && current.in(verdict.region()).of(verdict.target().cdn()) > 0)
                 .map(Verdict::region)
                 .collect(Collectors.toSet());
-    }
-
-    /** Why the published plan stays; and why users stay on a failing target, if there are any. */
-    private String because(Plan current, Set<RegionId> failing) {
-        TreeMap<RegionId, String> reasons = new TreeMap<>(joined(current.reasons()));
         if (!failing.isEmpty()) {
             reasons.keySet().retainAll(failing);
             return "users stay on a failing target: " + summary(reasons);
@@ -437,19 +433,8 @@ public final class Decider {
         String unwritable = review.noneWritable()
                 ? "; no change could be written: test writes to " + review.unwritableProviders() + " fail"
                 : "";
-        return new Outcome(
-                new Decision(
-                        situation.current(),
-                        Optional.of(current),
-                        move,
-                        Optional.empty(),
-                        Decision.Disposition.KEEP,
-                        because + unwritable,
-                        situation.now(),
-                        situation.verdicts(),
-                        List.of()),
-                Optional.empty(),
-                situation);
+        Decision keeps = decided(situation, current, move, Disposition.KEEP, because + unwritable, List.of());
+        return new Outcome(keeps, Optional.empty(), situation);
     }
 
     /** What a first plan needs: reports, or a target that works and may take users. */
@@ -471,27 +456,26 @@ public final class Decider {
                 : TargetRules.QUORUM.holds(because, "reports from " + needed + " networks");
     }
 
-    private Decision.Disposition allowed(Planner.Proposal moves, Plan wanted) {
+    private Disposition allowed(Planner.Proposal moves, Plan wanted) {
         NameSpec name = situation.name();
         Move move = moves.why().move();
         if (input.fence().isEmpty() || frozen(name, move, situation.interventions())) {
-            return Decision.Disposition.STAND_BY;
+            return Disposition.STAND_BY;
         }
         if (!name.steered()) {
-            return Decision.Disposition.RECORD_ONLY;
+            return Disposition.RECORD_ONLY;
         }
         if (move == Move.OPERATOR) {
-            return Decision.Disposition.WRITE;
+            return Disposition.WRITE;
         }
-        Decision.Disposition approved =
-                input.approved().filter(wanted.digest()::equals).isPresent()
-                        ? Decision.Disposition.WRITE
-                        : Decision.Disposition.AWAIT_APPROVAL;
+        Disposition approved = input.approved().filter(wanted.digest()::equals).isPresent()
+                ? Disposition.WRITE
+                : Disposition.AWAIT_APPROVAL;
         boolean asks = name.failback().mode() == FailbackSpec.Mode.MANUAL && moves.begins();
         return switch (name.automation()) {
-            case OBSERVE -> Decision.Disposition.RECORD_ONLY;
+            case OBSERVE -> Disposition.RECORD_ONLY;
             case RECOMMEND -> approved;
-            case AUTO -> asks ? approved : Decision.Disposition.WRITE;
+            case AUTO -> asks ? approved : Disposition.WRITE;
         };
     }
 
@@ -500,15 +484,12 @@ public final class Decider {
      * block a failover.
      */
     public static boolean frozen(NameSpec name, Move move, Interventions interventions) {
-        if (move == Move.OPERATOR) {
-            return interventions.releaseOf(name.name()).isPresent();
-        }
-        boolean everything = interventions
-                .freezeOf(name.name(), Intervention.Freeze.Scope.EVERYTHING)
-                .isPresent();
-        boolean returns = interventions
-                .freezeOf(name.name(), Intervention.Freeze.Scope.RETURNS)
-                .isPresent();
-        return everything || (returns && Set.of(Move.RETURN, Move.REBALANCE).contains(move));
+        Predicate<Scope> frozen =
+                scope -> interventions.freezeOf(name.name(), scope).isPresent();
+        return switch (move) {
+            case OPERATOR -> interventions.releaseOf(name.name()).isPresent();
+            case FIRST, ESCAPE -> frozen.test(Scope.EVERYTHING);
+            case RETURN, REBALANCE -> frozen.test(Scope.EVERYTHING) || frozen.test(Scope.RETURNS);
+        };
     }
 }

@@ -112,7 +112,7 @@ final class Facts {
     }
 
     private Value projected() {
-        SortedSet<CdnId> unknown = new TreeSet<>(input.capacityLimits().unknownCaches());
+        SortedSet<CdnId> unknown = new TreeSet<>(input.situation().limits().unknownCaches());
         // The signal of a CDN without users has no data, and none is needed.
         unknown.removeIf(cdn -> input.context().signals().of(cdn).hitRatio() instanceof Reading.Unknown
                 && input.wanted().shares().values().stream().allMatch(shares -> shares.of(cdn) == 0));
@@ -127,7 +127,7 @@ final class Facts {
 
     /** The highest load of an origin under a plan, in basis points of the demand that capacities are declared for. */
     private Optional<Integer> originLoad(Plan plan) {
-        return input.capacityLimits().ofOrigins().stream()
+        return input.situation().limits().ofOrigins().stream()
                 .map(limit -> (int) Math.round(limit.load(plan)))
                 .max(Integer::compare);
     }

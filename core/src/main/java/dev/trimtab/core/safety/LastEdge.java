@@ -38,8 +38,8 @@ public final class LastEdge {
             SortedMap<RegionId, SortedMap<CdnId, Verdict>> verdicts,
             TargetStates states,
             Interventions inForce) {
-        String rule = TargetRules.LIVE_EDGE.name();
-        if (drain.claim().overridesRules().contains(rule) || !isEdge(spec, name, drain.cdn())) {
+        SafetyRule rule = TargetRules.LIVE_EDGE;
+        if (drain.claim().overridesRules().contains(rule.name()) || !isEdge(spec, name, drain.cdn())) {
             return Optional.empty();
         }
         List<CdnId> others = name.targets().stream()
@@ -57,21 +57,17 @@ public final class LastEdge {
                             .isPresent();
             boolean another = others.stream().anyMatch(cdn -> !drained.containsKey(cdn) && !unhealthy.test(cdn));
             if (drain.covers(name.name(), region.getKey(), drain.cdn()) && !another && !unhealthy.test(drain.cdn())) {
-                if (drained.isEmpty()) {
-                    return Optional.of(TargetRules.LIVE_EDGE
-                            .holds("region " + region.getKey() + " would have 0 usable edges, needs 1: " + drain.cdn()
-                                    + " is the last one")
-                            .offeringOverride());
-                }
-                Intervention.Drain other = drained.firstEntry().getValue();
-                return Optional.of(RuleResult.hold(
-                                rule,
-                                "region " + region.getKey() + " would have 0 usable edges, needs 1: " + other.cdn()
-                                        + " is drained by " + other.claim().actor() + " until "
+                String none = "region " + region.getKey() + " would have 0 usable edges, needs 1: ";
+                RuleResult hold = drained.values().stream()
+                        .findFirst()
+                        .map(other -> rule.holds(
+                                none + other.cdn() + " is drained by "
+                                        + other.claim().actor() + " until "
                                         + other.claim().until().truncatedTo(ChronoUnit.SECONDS) + " (" + other.id()
                                         + ")",
-                                "the end of drain " + other.id())
-                        .offeringOverride());
+                                "the end of drain " + other.id()))
+                        .orElse(rule.holds(none + drain.cdn() + " is the last one"));
+                return Optional.of(hold.offeringOverride());
             }
         }
         return Optional.empty();

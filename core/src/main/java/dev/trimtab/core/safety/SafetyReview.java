@@ -4,7 +4,6 @@ import dev.trimtab.core.health.Verdict;
 import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.ProviderId;
 import dev.trimtab.core.name.RegionId;
-import dev.trimtab.core.plan.CapacityLimits;
 import dev.trimtab.core.plan.Move;
 import dev.trimtab.core.plan.Plan;
 import dev.trimtab.core.plan.Situation;
@@ -156,10 +155,6 @@ public final class SafetyReview {
                             .flatMap(shares -> shares.bp().keySet().stream())
                             .anyMatch(cdn -> name().target(cdn).isEmpty()))
                     .isPresent();
-        }
-
-        CapacityLimits capacityLimits() {
-            return situation.limits();
         }
 
         /** Share that moves between CDNs in a region, in basis points. */

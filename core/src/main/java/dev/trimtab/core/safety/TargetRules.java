@@ -7,7 +7,6 @@ import dev.trimtab.core.name.Shares;
 import dev.trimtab.core.plan.CapacityLimits;
 import dev.trimtab.core.plan.Move;
 import dev.trimtab.core.plan.Plan;
-import dev.trimtab.core.plan.ShareDivision;
 import dev.trimtab.core.spec.CdnKind;
 import dev.trimtab.core.spec.NameSpec;
 import dev.trimtab.core.spec.Spec;
@@ -244,7 +243,7 @@ public final class TargetRules {
 
     private static RuleResult originLoad(SafetyReview.Input input) {
         String allowed = "no target is an origin with a capacity limit";
-        CapacityLimits limits = input.capacityLimits();
+        CapacityLimits limits = input.situation().limits();
         for (CapacityLimits.Limit limit : limits.ofOrigins()) {
             double own = limit.direct(input.wanted());
             double after = limit.load(input.wanted());
@@ -285,7 +284,7 @@ public final class TargetRules {
     private static boolean missesIgnored(SafetyReview.Input input) {
         boolean first = input.move() == Move.FIRST
                 || (input.move() == Move.OPERATOR && input.current().isEmpty());
-        return first || (input.situation().division() == ShareDivision.ONE_OF && input.move() == Move.ESCAPE);
+        return first || (input.situation().oneAnswer() && input.move() == Move.ESCAPE);
     }
 
     private static String percent(double bp) {

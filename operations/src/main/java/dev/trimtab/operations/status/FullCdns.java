@@ -2,9 +2,11 @@ package dev.trimtab.operations.status;
 
 import dev.trimtab.core.event.Event;
 import dev.trimtab.core.intervention.Intervention;
+import dev.trimtab.core.intervention.Interventions;
 import dev.trimtab.core.name.Shares;
 import dev.trimtab.core.plan.CapacityLimits;
 import dev.trimtab.core.plan.Plan;
+import dev.trimtab.core.plan.Situation;
 import dev.trimtab.core.records.Publication;
 import dev.trimtab.core.spec.CdnSpec;
 import dev.trimtab.core.status.NameView;
@@ -18,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 
 /** Finds CDNs that have more users than they can serve. Trimtab moves users to others as far as these have room. */
 final class FullCdns {
@@ -60,15 +63,20 @@ final class FullCdns {
     }
 
     static CapacityLimits limits(RoundView round, NameView name) {
-        return new CapacityLimits(
-                round.spec(),
-                name.spec(),
-                name.regions(),
-                round.signals(),
-                name.verdicts(),
-                name.targetStates(),
-                name.publication().map(Publication::plan),
-                round.at());
+        return new Situation(
+                        round.spec(),
+                        name.spec(),
+                        name.regions(),
+                        name.verdicts(),
+                        Interventions.NONE,
+                        name.publication().map(Publication::plan),
+                        Optional.empty(),
+                        name.targetStates(),
+                        name.division(),
+                        round.signals(),
+                        new TreeMap<>(),
+                        round.at())
+                .limits();
     }
 
     /** Most CDNs have no limit, and ten thousand names are checked often. */
