@@ -105,7 +105,7 @@ public record Situation(
     }
 
     /** The published shares of each region that is planned separately. */
-    Plan published() {
+    public Plan published() {
         Plan plan = current.orElseThrow();
         TreeMap<RegionId, Shares> shares = new TreeMap<>();
         regions.forEach(region -> shares.put(region, plan.in(region)));

@@ -237,17 +237,17 @@ public final class Decider {
     }
 
     private Optional<Decision> held(Intervention one, RegionId region, Interventions older) {
-        Plan current = situation.withoutRemovedRegions();
+        Plan current = situation.published();
         if (one instanceof Intervention.Drain drain && current.in(region).of(drain.cdn()) > 0) {
             // The API refuses it, too.
             SortedMap<RegionId, SortedMap<CdnId, Verdict>> here =
                     new TreeMap<>(Map.of(region, situation.verdicts(region)));
             return LastEdge.against(drain, situation.spec(), situation.name(), here, situation.targetStates(), older)
-                    .flatMap(hold -> refused(current, List.of(hold)));
+                    .flatMap(hold -> refused(situation.withoutRemovedRegions(), List.of(hold)));
         }
         if (one instanceof Intervention.Pin pin
                 && newest(pin, region)
-                && !pin.shares().equals(current.shares().get(region))) {
+                && !pin.shares().equals(current.in(region))) {
             Plan asked = current.with(region, pin.shares());
             SafetyReview.Input review = input.review(Optional.of(current), asked, Move.OPERATOR);
             return refused(asked, toNewFault(pin, region).map(List::of).orElseGet(() -> SafetyReview.examine(review)));

@@ -46,6 +46,28 @@ class OperatorInOneRegionTest {
     }
 
     @Test
+    void a_pin_is_written_although_a_new_region_is_not_published_yet() {
+        world.run(Duration.ofSeconds(10));
+        int writes = world.writes();
+        world.withNames(name -> name.regions(List.of(RegionId.DEFAULT, EU))
+                        .targets(List.of())
+                        .target(A, 50)
+                        .target(B, 50)
+                        .target(ORIGIN, 0))
+                .run(Duration.ofSeconds(10));
+        assertThat(world.writes()).as("the region has the shares of default").isEqualTo(writes);
+
+        world.interventions()
+                .put(new Intervention.Pin(
+                        "p1", WWW, Optional.of(RegionId.DEFAULT), Shares.inProportion(Map.of(B, 1L)), claim()));
+        world.run(Duration.ofSeconds(5));
+
+        assertThat(world.view().decision().heldBy()).isEmpty();
+        assertThat(published(RegionId.DEFAULT).of(B)).isEqualTo(10_000);
+        assertThat(published(EU).of(B)).isEqualTo(5_000);
+    }
+
+    @Test
     void automation_moves_the_other_region_after_the_freeze_ends() {
         steers(Automation.AUTO);
         freeze();
