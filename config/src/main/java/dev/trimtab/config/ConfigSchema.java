@@ -319,7 +319,11 @@ final class ConfigSchema {
                             new ListOf(TextFormats.DNS_NAME, 1, LIST_MAX),
                             "the name itself",
                             "the host names that users enter; used for SNI, Host header and certificate"),
-                    optional("labels", new MapOf(TextFormats.LABEL, TextFormats.ANY, 0), "", "for people and metrics"),
+                    optional(
+                            "labels",
+                            new MapOf(TextFormats.LABEL, TextFormats.ANY, 0),
+                            "",
+                            "notes; Trimtab ignores them"),
                     optional(
                             "type",
                             new Choice(List.of("CNAME", "ADDRESS")),
