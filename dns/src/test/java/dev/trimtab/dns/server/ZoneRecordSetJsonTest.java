@@ -95,7 +95,8 @@ class ZoneRecordSetJsonTest {
 
     @Test
     void a_zone_file_without_its_names_is_not_an_empty_zone() throws IOException {
-        for (String rest : List.of("\"serial\":8", "\"serial\":8,\"sets\":[null]", "\"sets\":[]")) {
+        for (String rest :
+                List.of("\"serial\":8", "\"serial\":8,\"sets\":null", "\"serial\":8,\"sets\":[null]", "\"sets\":[]")) {
             Path path = Files.writeString(
                     folder.resolve("zone.json"), "{\"format\":2,\"zone\":\"steer.example.com.\"," + rest + "}");
 
