@@ -2,7 +2,6 @@ package dev.trimtab.core.sync;
 
 import dev.trimtab.core.name.ClockSkewGuard;
 import dev.trimtab.core.name.ProviderId;
-import dev.trimtab.core.plan.Plan;
 import dev.trimtab.core.records.Generation;
 import dev.trimtab.core.records.Snapshot;
 import dev.trimtab.core.verify.Verification;
@@ -46,8 +45,8 @@ final class LaneState {
     private Instant watchedUntil = Instant.EPOCH;
 
     volatile Instant lastSyncAt = Instant.EPOCH;
-    /** The shares that may be written, as of the newest round; empty when none may. */
-    private Optional<Plan> allowed = Optional.empty();
+    /** What may be written, as of the newest round; empty when nothing may. */
+    private Optional<DesiredRecords> allowed = Optional.empty();
 
     /** Whether a sync is under way. */
     volatile boolean running;
@@ -101,7 +100,11 @@ final class LaneState {
     }
 
     synchronized void allow(DesiredRecords desired) {
-        allowed = desired.mayWrite() ? Optional.of(desired.publication().plan()) : Optional.empty();
+        allowed = desired.mayWrite() ? Optional.of(desired) : Optional.empty();
+    }
+
+    synchronized Optional<DesiredRecords> allowed() {
+        return allowed;
     }
 
     /** No write begins until the next {@link #allow}. One that has begun is noted in {@link #writing}. */
@@ -111,7 +114,9 @@ final class LaneState {
 
     /** Whether a write may begin: the control loop still wants these shares, whatever it has decided since the sync began. */
     synchronized boolean beginWrite(DesiredRecords desired) {
-        writing = allowed.filter(desired.publication().plan()::sameSharesAs).isPresent();
+        writing = allowed.map(newest -> newest.publication().plan())
+                .filter(desired.publication().plan()::sameSharesAs)
+                .isPresent();
         return writing;
     }
 

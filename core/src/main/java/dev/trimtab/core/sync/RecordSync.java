@@ -32,11 +32,11 @@ final class RecordSync {
     private final String owner;
     private final Duration timeout;
     private final TestWrites testWrites;
-    private final DesiredRecords desired;
     private final DnsProvider provider;
     private final LaneState state;
 
     private final DriftHistory drift;
+    private DesiredRecords desired;
     private SyncStatus status;
     private boolean noted;
     private Optional<SyncDecision.Found> found = Optional.empty();
@@ -64,6 +64,11 @@ final class RecordSync {
         this.state = state;
         this.drift = state.drift();
         this.status = state.status();
+    }
+
+    /** The plan of this sync: the one that it began with, or a newer one. */
+    DesiredRecords desired() {
+        return desired;
     }
 
     /** End of the lease during the write; empty when nothing was written. */
@@ -95,11 +100,12 @@ final class RecordSync {
                         noted = true;
                     }
                     case Next.Write write -> {
-                        if (!state.beginWrite(desired)) {
+                        if (state.beginWrite(desired)) {
+                            write(write.change(), write.priority(), decision);
+                        } else if (!takeNewestPlan()) {
                             // Nothing has failed, so the next sync may start at once.
                             return new Next.Wait(status.outOfSync(status.trouble(), decision.now()), List.of());
                         }
-                        write(write.change(), write.priority(), decision);
                     }
                     case Next.End end -> {
                         return end;
@@ -110,6 +116,28 @@ final class RecordSync {
             ports.report(Event.Type.ROUND_FAILED, desired.name().name(), provider.id(), bug.toString());
             return new Next.Wait(status.troubled(bug.toString(), ports.now()), List.of());
         }
+    }
+
+    /**
+     * Continues with the newest plan and the records that were read, if that plan may be written with this adapter. With a new
+     * read for each plan, a failover would wait as long as plans follow each other faster than the provider answers.
+     */
+    private boolean takeNewestPlan() {
+        Optional<DesiredRecords> newest = state.allowed();
+        if (newest.isEmpty() || !provider.equals(ports.providers().get().get(provider.id()))) {
+            return false;
+        }
+        desired = newest.get();
+        state.attempted = desired.publication().generation();
+        found = found.map(read -> found(read.result(), read.at()));
+        return true;
+    }
+
+    private SyncDecision.Found found(ReadResult result, Instant at) {
+        Optional<Proposal> proposal = result instanceof ReadResult.Read(Snapshot held)
+                ? Optional.of(provider.plan(desired.publication().recordSet(desired.name(), owner), held))
+                : Optional.empty();
+        return new SyncDecision.Found(result, proposal, at);
     }
 
     private SyncDecision decision() {
@@ -136,13 +164,7 @@ final class RecordSync {
     private void read(SyncDecision.Source source, Priority priority, Instant now) {
         NameSpec name = desired.name();
         switch (source) {
-            case PROVIDER -> {
-                ReadResult result = provider.read(name.name(), priority, timeout);
-                Optional<Proposal> proposal = result instanceof ReadResult.Read(Snapshot held)
-                        ? Optional.of(provider.plan(desired.publication().recordSet(name, owner), held))
-                        : Optional.empty();
-                found = Optional.of(new SyncDecision.Found(result, proposal, now));
-            }
+            case PROVIDER -> found = Optional.of(found(provider.read(name.name(), priority, timeout), now));
             case NAME_SERVERS -> served = Optional.of(ServerAnswers.of(ports.resolver(), name, provider));
             case HOLDS -> {
                 Duration left =

@@ -233,10 +233,11 @@ public final class Synchronizer {
     }
 
     /** Runs in the lane of the name. */
-    private void run(LaneState state, DesiredRecords desired, DnsProvider provider) {
-        begin(state, desired);
-        RecordSync sync = new RecordSync(ports, owner, timeout, testWrites, desired, provider, state);
+    private void run(LaneState state, DesiredRecords offered, DnsProvider provider) {
+        begin(state, offered);
+        RecordSync sync = new RecordSync(ports, owner, timeout, testWrites, offered, provider, state);
         SyncDecision.Next.End end = sync.run();
+        DesiredRecords desired = sync.desired();
         if (racy(provider)) {
             sync.wroteUntil().ifPresent(until -> expectLateWrites(state, until, sync.unanswered()));
         }

@@ -77,9 +77,29 @@ class UndeliveredInRegionsTest {
         assertThat(served(RegionId.DEFAULT).of(A)).isEqualTo(5_000);
     }
 
+    @Test
+    void a_failover_does_not_wait_for_another_read_because_the_next_region_fails_during_its_read() {
+        int writes = world.writes();
+        world.trouble.providerIsSlow = true;
+        fails(A, IN_EU, Duration.ofSeconds(1));
+        world.provider.duringNextRead(() -> fails(A, ELSEWHERE, Duration.ofSeconds(2)));
+
+        world.trouble.waiting.getFirst().run();
+
+        assertThat(served(EU).of(A)).isZero();
+        assertThat(served(RegionId.DEFAULT).of(A)).isZero();
+        world.trouble.providerIsSlow = false;
+        world.run(Duration.ofSeconds(5));
+        assertThat(world.writes()).isEqualTo(writes + 1);
+    }
+
     private void fails(CdnId cdn, List<String> vantages) {
+        fails(cdn, vantages, Duration.ofSeconds(10));
+    }
+
+    private void fails(CdnId cdn, List<String> vantages, Duration time) {
         vantages.forEach(vantage -> world.seenOnlyBy.put(vantage + " " + cdn, new Outcome.Fail(FailureClass.STATUS)));
-        world.run(Duration.ofSeconds(10));
+        world.run(time);
     }
 
     private void recovers(CdnId cdn, List<String> vantages) {
