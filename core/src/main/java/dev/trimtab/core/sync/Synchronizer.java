@@ -381,7 +381,9 @@ public final class Synchronizer {
         SyncStatus status = state.status();
         return tried
                 && status.state() == SyncStatus.State.BLOCKED
-                && status.held().isEmpty();
+                && status.held().isEmpty()
+                // Another writer's change of our records is corrected when a target fails, see stranded.
+                && state.drift().left().isEmpty();
     }
 
     private static Instant earlier(Instant a, Instant b) {

@@ -471,6 +471,28 @@ class ForeignWriterTest {
     }
 
     @Test
+    void after_a_restart_users_leave_the_target_of_another_writer_that_fails_just_after_a_read() {
+        reportOnly();
+        world.with(Specs.edge(World.C)).withNames(name -> name.target(World.C, 0));
+        world.run(Duration.ofSeconds(30));
+        overwrite(List.of(answer(World.C, "edge-c.example.net", 10_000)));
+        world.run(Synchronizer.REREAD_EVERY.plusSeconds(5));
+        world.restart();
+        world.run(Duration.ofSeconds(10));
+        assertThat(world.provider.look(World.WWW).answers()).hasSize(1);
+        world.loop().recordsChanged(World.WWW);
+        world.loop().runOnce(world.now, List.of());
+
+        world.fail(World.C, FailureClass.STATUS);
+        world.run(Duration.ofSeconds(1));
+        // The next reports come later, as with a longer interval.
+        world.silent.addAll(List.of("ams", "fra", "iad"));
+        world.run(Duration.ofSeconds(2));
+
+        assertThat(world.provider.look(World.WWW).answers()).hasSize(2);
+    }
+
+    @Test
     void with_drift_set_to_report_the_plan_replaces_what_was_edited_during_a_release() {
         reportOnly();
         release();
