@@ -207,14 +207,15 @@ record SyncDecision(
     private Optional<Next> unexpected(Snapshot held) {
         Generation older = ours(held);
         boolean unseen = older.compareTo(before.generation()) > 0 && !older.equals(plan().generation());
+        boolean doubted = before.state() == SyncStatus.State.IN_DOUBT;
         // A first attempt on top of the previous leader's last plan has not waited.
-        boolean waited = !older.equals(desired.inherited()) || before.attempts() > 0;
+        boolean waited = !older.equals(desired.inherited()) || before.attempts() > 0 || doubted;
         NameSpec name = desired.nameAsIn(held);
         return held.plan(name)
                 .filter(shares -> unseen && waited)
                 .map(shares -> new Publication(shares, older, Move.FIRST, now).recordSet(name, owner))
                 .map(records -> before.holds(records.withTtl(ttl(held)), now))
-                .or(() -> Optional.of(before).filter(last -> last.state() == SyncStatus.State.IN_DOUBT))
+                .or(() -> Optional.of(before).filter(last -> doubted))
                 .map(known -> new Next.Wait(known.outOfSync(before.trouble(), now.plus(RETRY_FIRST)), List.of()));
     }
 

@@ -111,7 +111,7 @@ public record SyncStatus(
         OUT_OF_SYNC("behind"),
         /** The provider holds the plan; this was confirmed by a read. */
         IN_SYNC("held"),
-        /** A write got no answer. The records must be read before the next write. */
+        /** A write got no answer, or the last leader may have sent one. The records must be read before the next write. */
         IN_DOUBT("in-doubt"),
         /** There are foreign records, or another writer keeps changing ours. They are not overwritten. */
         BLOCKED("blocked");
@@ -274,6 +274,17 @@ public record SyncStatus(
     /** A write was sent, and it is unknown whether it arrived. */
     SyncStatus inDoubt(String reason, Instant now) {
         return failed(State.IN_DOUBT, reason, now);
+    }
+
+    /**
+     * This controller has become leader. The last one may have written the plan since the records were read, so a provider
+     * that was behind is in doubt. The pause of a follower ends.
+     */
+    SyncStatus inNewTerm(Instant now) {
+        if (state != State.OUT_OF_SYNC) {
+            return this;
+        }
+        return progress(held.isPresent() ? State.IN_DOUBT : state, attempts, attempts == 0 ? now : retryAt, trouble);
     }
 
     private SyncStatus failed(State next, String reason, Instant now) {

@@ -154,9 +154,7 @@ public final class Synchronizer {
             // Attempts as a follower do not count.
             state.attempted = Generation.NONE;
             state.drift(DriftHistory::undecided);
-            state.update(status -> status.state() == SyncStatus.State.OUT_OF_SYNC && status.attempts() == 0
-                    ? status.triedAgainAt(now)
-                    : status);
+            state.update(status -> status.inNewTerm(now));
             DnsProvider provider = providers.get(lane.provider());
             if (provider != null && racy(provider)) {
                 state.readEarly(now, until.plus(timeout));

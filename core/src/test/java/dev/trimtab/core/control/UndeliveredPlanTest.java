@@ -26,6 +26,7 @@ import dev.trimtab.core.spec.CdnKind;
 import dev.trimtab.core.spec.FailureClass;
 import dev.trimtab.core.spec.NameSpec;
 import dev.trimtab.core.spec.TargetSpec;
+import dev.trimtab.core.sync.SyncStatus;
 import dev.trimtab.fake.FakeDnsProvider;
 import dev.trimtab.fake.FakeDnsProvider.Condition;
 import dev.trimtab.fake.FakeDnsProvider.Fault;
@@ -318,6 +319,72 @@ class UndeliveredPlanTest {
         recoversBeforeTheProvider();
 
         assertThat(sharesOfA()).containsExactly(5_000, 0);
+    }
+
+    @Test
+    void a_new_leader_does_not_undo_a_failover_that_was_written_after_its_last_read() {
+        configure(UnaryOperator.identity());
+        followerReadsBeforeTheFailoverIsWritten().run();
+
+        followerLeadsAfterTheRecovery();
+        world.run(Duration.ofMinutes(1));
+
+        assertThat(sharesOfA()).containsExactly(5_000, 0);
+    }
+
+    @Test
+    void a_new_leader_does_not_write_a_waiting_failover_whose_cdn_has_recovered() {
+        configure(UnaryOperator.identity());
+        followerReadsBeforeTheFailoverIsWritten();
+
+        followerLeadsAfterTheRecovery();
+        world.run(Duration.ofMinutes(1));
+
+        assertThat(sharesOfA()).containsOnly(5_000);
+    }
+
+    @Test
+    void a_new_leader_writes_a_waiting_failover_while_its_cdn_fails() {
+        configure(UnaryOperator.identity());
+        followerReadsBeforeTheFailoverIsWritten();
+
+        world.leadership.lose();
+        world.otherLeadership.lead(2);
+        world.run(Duration.ofSeconds(2));
+
+        assertThat(sharesOfA()).containsExactly(5_000, 0);
+    }
+
+    @Test
+    void a_new_leader_plans_its_own_failover_on_top_of_one_that_was_written_after_its_last_read() {
+        withThirdEdge();
+        followerReadsBeforeTheFailoverIsWritten().run();
+
+        world.fail(C, FailureClass.STATUS);
+        followerLeadsAfterTheRecovery();
+        world.run(Duration.ofSeconds(2));
+
+        assertThat(world.published().of(B)).isEqualTo(Shares.WHOLE);
+    }
+
+    /** Returns the leader's sync, which has not begun. */
+    private Runnable followerReadsBeforeTheFailoverIsWritten() {
+        world.besideOnOneDisk().run(Duration.ofSeconds(10));
+        world.running((loop, interventions, events) -> at -> {
+            world.trouble.providerIsSlow = loop.equals(world.loop());
+            loop.runOnce(at, List.of());
+        });
+        world.fail(A, FailureClass.STATUS);
+        world.run(Duration.ofSeconds(2));
+        assertThat(world.otherView().syncStatuses().get(World.DNS).state()).isEqualTo(SyncStatus.State.OUT_OF_SYNC);
+        return world.trouble.waiting.getFirst();
+    }
+
+    private void followerLeadsAfterTheRecovery() {
+        world.leadership.lose();
+        world.repair(A);
+        world.run(Duration.ofSeconds(5));
+        world.otherLeadership.lead(2);
     }
 
     @Test
