@@ -2,7 +2,7 @@ package dev.trimtab.cli;
 
 import dev.trimtab.config.ConfigResult;
 import dev.trimtab.config.Problem;
-import dev.trimtab.config.RequiredSettings;
+import dev.trimtab.config.ProviderSettings;
 import dev.trimtab.config.SpecReader;
 import dev.trimtab.core.name.HostName;
 import dev.trimtab.core.name.ProviderId;
@@ -155,7 +155,7 @@ final class InitCommand extends OfflineCommand {
 
     /** The settings that a DNS service needs, with their meaning. */
     private static Map<String, String> required(String type) {
-        Map<String, Map<String, String>> services = RequiredSettings.byProvider();
+        Map<String, Map<String, String>> services = ProviderSettings.required();
         return Optional.ofNullable(services.get(type))
                 .orElseThrow(() -> new CliFailure(
                         ExitCode.USAGE, "--dns " + type + ": the types are " + String.join(", ", services.keySet())));
@@ -219,7 +219,7 @@ final class InitCommand extends OfflineCommand {
         if (asked.site.isEmpty() && terminal.isEmpty()) {
             throw new CliFailure(ExitCode.USAGE, "name your site, such as: trimtab init www.example.com");
         }
-        Map<String, Map<String, String>> services = RequiredSettings.byProvider();
+        Map<String, Map<String, String>> services = ProviderSettings.required();
         if (asked.site.isEmpty()) {
             Set<String> unresolved = new HashSet<>();
             asked.site = answer(terminal, err, "Your site, such as www.example.com", typed -> {

@@ -80,6 +80,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -243,8 +244,8 @@ final class Controller implements AutoCloseable {
                 new SignIn.Ports(mac, state, store.audit(), journal, peers::exchangeNow, vertx, proxies, clock)));
         peers.shareSignIns(signIn);
         metrics.watch(signIn);
-        Notifier notifier = closing(new AlertInput(loop, store, journal, signIn, metrics, clock)
-                .notifier(environment.receivers(), new Notifier.Network(vertx, proxies)));
+        Notifier notifier =
+                closing(notifier(loop, store, journal, signIn, metrics, new Notifier.Network(vertx, proxies)));
 
         ApiPorts api = new ApiPorts(
                 loop::view,
@@ -566,6 +567,29 @@ final class Controller implements AutoCloseable {
         troubles.addAll(vantages.troubles());
         clocks.trouble().ifPresent(troubles::add);
         return troubles;
+    }
+
+    /** A notifier that has not started yet. It reads the newest round, drills, foreign writes and emergency sign-ins. */
+    private Notifier notifier(
+            ControlLoop loop,
+            Store store,
+            EventJournal journal,
+            SignIn signIn,
+            Metrics metrics,
+            Notifier.Network network)
+            throws IOException {
+        Notifier.Sources sources = new Notifier.Sources(
+                loop::view,
+                () -> store.drills().all(),
+                () -> Stream.concat(journal.foreignWrites(clock.instant()).stream(), signIn.emergency().uses().stream())
+                        .toList(),
+                signIn.emergency()::usesHere,
+                store.notices());
+        Notifier notifier = new Notifier(environment.receivers(), network, sources, journal, metrics::notified, clock);
+        if (!environment.receivers().none()) {
+            metrics.notificationsWaiting(notifier::waiting);
+        }
+        return notifier;
     }
 
     /** Forwards events to a receiver that is created later. */

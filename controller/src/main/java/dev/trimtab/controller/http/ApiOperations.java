@@ -134,7 +134,7 @@ final class ApiOperations {
 
     private void reads(Vertx vertx, Access access) {
         answer("stream", events::stream);
-        answer("reportStream", new ReportRoutes(ports)::stream);
+        answer("reportStream", request -> ReportStream.answer(request, ports));
         OverviewRoutes overview = new OverviewRoutes(vertx, ports, access);
         answer("overview", overview::overview);
         answer("names", overview::names);

@@ -2,13 +2,16 @@ package dev.trimtab.controller.http;
 
 import dev.trimtab.controller.recording.RecordingLines;
 import dev.trimtab.controller.recording.ReportQueue;
+import dev.trimtab.controller.recording.ReportTap;
 import dev.trimtab.core.name.SteeredName;
 import dev.trimtab.core.status.RoundView;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServerResponse;
+import io.vertx.ext.web.RoutingContext;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -40,15 +43,43 @@ final class ReportStream {
     private final StringBuilder batch = new StringBuilder();
     private volatile boolean closed;
 
-    ReportStream(HttpServerResponse response, ApiPorts ports, ReportQueue queue, Set<SteeredName> names) {
+    private ReportStream(HttpServerResponse response, ApiPorts ports, ReportQueue queue, Set<SteeredName> names) {
         this.response = response;
         this.ports = ports;
         this.queue = queue;
         this.lines = new RecordingLines(names);
     }
 
+    /** Starts a recording of the names that the request asks for. */
+    static void answer(RoutingContext request, ApiPorts ports) {
+        RoundView view = ports.round();
+        Set<SteeredName> names = names(request, view);
+        ReportTap tap = ports.reports();
+        ReportQueue queue = tap.listen()
+                .orElseThrow(() -> new ApiProblem(
+                        ApiProblem.Code.TOO_MANY_STREAMS,
+                        ReportTap.LISTENERS_MAX + " recordings are running, which is the limit"));
+        String head =
+                RecordingLines.head(names, view, tap.version(), ports.clock().instant());
+        new ReportStream(request.response(), ports, queue, names).start(head, () -> tap.leave(queue));
+    }
+
+    private static Set<SteeredName> names(RoutingContext request, RoundView view) {
+        String text = Optional.ofNullable(request.request().getParam("names")).orElse("");
+        Set<SteeredName> names = new TreeSet<>();
+        for (String one : text.isEmpty() ? new String[0] : text.split(",", -1)) {
+            names.add(view.names().keySet().stream()
+                    .filter(name -> name.value().equalsIgnoreCase(one)
+                            || name.withoutDot().equalsIgnoreCase(one))
+                    .findFirst()
+                    .orElseThrow(
+                            () -> new ApiProblem(ApiProblem.Code.NOT_FOUND, "one of these names is not configured")));
+        }
+        return names;
+    }
+
     /** @param head the first line. {@code whenOver} runs once at the end */
-    void start(String head, Runnable whenOver) {
+    private void start(String head, Runnable whenOver) {
         response.setChunked(true)
                 .putHeader("Content-Type", "application/x-ndjson")
                 .putHeader("Cache-Control", "no-store")

@@ -3,8 +3,8 @@ package dev.trimtab.chaos;
 import dev.trimtab.chaos.environment.Topology;
 import dev.trimtab.chaos.history.Entry;
 import dev.trimtab.chaos.invariant.BacksOff;
-import dev.trimtab.chaos.invariant.Checker;
 import dev.trimtab.chaos.invariant.FollowsSoon;
+import dev.trimtab.chaos.invariant.Invariant;
 import dev.trimtab.chaos.invariant.NeverOlder;
 import dev.trimtab.chaos.invariant.NoGap;
 import dev.trimtab.chaos.invariant.NothingLost;
@@ -38,8 +38,8 @@ final class ChaosInvariants {
 
     private ChaosInvariants() {}
 
-    static Checker of(Topology topology) {
-        return new Checker(List.of(
+    static List<Invariant> of(Topology topology) {
+        return List.of(
                 new OneWriterPerFence(),
                 new NeverOlder(WITHOUT_COMPARE_AND_SET),
                 repairedSoon(),
@@ -47,7 +47,7 @@ final class ChaosInvariants {
                 new NothingLost(),
                 withinPlans(topology),
                 new FollowsSoon(FOLLOW_MILLIS_MAX),
-                new NoGap(Set.of("rolling-restart"), GAP_MILLIS_MAX)));
+                new NoGap(Set.of("rolling-restart"), GAP_MILLIS_MAX));
     }
 
     static RepairedSoon repairedSoon() {

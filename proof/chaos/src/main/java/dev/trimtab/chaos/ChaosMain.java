@@ -9,6 +9,7 @@ import dev.trimtab.chaos.environment.Topology;
 import dev.trimtab.chaos.fault.FaultKind;
 import dev.trimtab.chaos.fault.Schedule;
 import dev.trimtab.chaos.history.History;
+import dev.trimtab.chaos.invariant.Invariant;
 import dev.trimtab.chaos.invariant.Violation;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -93,7 +94,7 @@ public final class ChaosMain {
                         + ", " + Summary.lastFaults(history.entries()));
             }
         }
-        List<Violation> violations = ChaosInvariants.of(topology).violations(history.entries());
+        List<Violation> violations = Invariant.check(ChaosInvariants.of(topology), history.entries());
         String savedHistory = violations.isEmpty() ? "" : saveHistory(settings, environment, history, violations);
         Summary summary =
                 new Summary(settings, network.kind(), topology, kinds, history.entries(), violations, savedHistory);

@@ -3,7 +3,7 @@ package dev.trimtab.provider.several;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
-import dev.trimtab.config.RequiredSettings;
+import dev.trimtab.config.ProviderSettings;
 import dev.trimtab.core.name.ProviderId;
 import dev.trimtab.core.port.DnsProvider;
 import dev.trimtab.core.spec.CredentialSpec;
@@ -26,7 +26,7 @@ class ProviderTypesTest {
 
     @Test
     void every_type_of_the_configuration_has_an_entry() {
-        assertThat(RequiredSettings.byProvider().keySet())
+        assertThat(ProviderSettings.required().keySet())
                 .isNotEmpty()
                 .allMatch(type ->
                         ProviderTypes.capabilities(provider(type, Map.of())).isPresent());

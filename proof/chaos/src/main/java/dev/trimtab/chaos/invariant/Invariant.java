@@ -1,6 +1,7 @@
 package dev.trimtab.chaos.invariant;
 
 import dev.trimtab.chaos.history.Entry;
+import java.util.Comparator;
 import java.util.List;
 
 /** A property that every history must have. */
@@ -10,4 +11,12 @@ public interface Invariant {
 
     /** All violations in a history. A lasting problem is reported once. */
     List<Violation> violations(List<Entry> history);
+
+    /** The violations of all these invariants, the earliest first. */
+    static List<Violation> check(List<Invariant> invariants, List<Entry> history) {
+        return invariants.stream()
+                .flatMap(invariant -> invariant.violations(history).stream())
+                .sorted(Comparator.comparingLong(Violation::at))
+                .toList();
+    }
 }

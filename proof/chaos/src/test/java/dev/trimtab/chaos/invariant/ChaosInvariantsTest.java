@@ -345,10 +345,13 @@ class ChaosInvariantsTest {
 
     @Test
     void violations_are_sorted_by_time() {
-        Checker checker = new Checker(List.of(new FollowsSoon(1), new NeverOlder(Set.of())));
+        List<Invariant> invariants = List.of(new FollowsSoon(1), new NeverOlder(Set.of()));
 
-        assertThat(checker.violations(List.of(
-                        answer(900, "bind", "4.1", "3.1", "a"), new Entry.StableWindow(1_000, 2_000, "a", false))))
+        assertThat(Invariant.check(
+                        invariants,
+                        List.of(
+                                answer(900, "bind", "4.1", "3.1", "a"),
+                                new Entry.StableWindow(1_000, 2_000, "a", false))))
                 .extracting(Violation::invariant)
                 .containsExactly("never-older", "follows-soon");
     }
