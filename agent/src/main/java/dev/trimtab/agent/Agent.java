@@ -1,8 +1,8 @@
 package dev.trimtab.agent;
 
 import dev.trimtab.agent.CurrentView.Novelty;
-import dev.trimtab.agent.probe.ProbeResultWithEvidence;
 import dev.trimtab.agent.probe.Prober;
+import dev.trimtab.agent.probe.Prober.ProbeResultWithEvidence;
 import dev.trimtab.agent.probe.UserLookup;
 import dev.trimtab.agent.schedule.ProbeScheduler;
 import dev.trimtab.core.name.SteeredName;

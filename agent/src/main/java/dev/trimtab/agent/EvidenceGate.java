@@ -1,6 +1,6 @@
 package dev.trimtab.agent;
 
-import dev.trimtab.agent.probe.ProbeResultWithEvidence;
+import dev.trimtab.agent.probe.Prober.ProbeResultWithEvidence;
 import dev.trimtab.core.name.TargetId;
 import dev.trimtab.core.observe.CheckId;
 import dev.trimtab.core.observe.Outcome;

@@ -3,7 +3,7 @@ package dev.trimtab.agent;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimtab.agent.probe.Checks;
-import dev.trimtab.agent.probe.ProbeResultWithEvidence;
+import dev.trimtab.agent.probe.Prober.ProbeResultWithEvidence;
 import dev.trimtab.core.name.VantageId;
 import dev.trimtab.core.observe.Outcome;
 import dev.trimtab.core.observe.PhaseDurations;

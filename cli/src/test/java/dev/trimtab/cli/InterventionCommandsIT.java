@@ -8,7 +8,7 @@ import dev.trimtab.core.intervention.Intervention;
 import dev.trimtab.core.name.ProviderId;
 import dev.trimtab.core.plan.Move;
 import dev.trimtab.core.records.Snapshot;
-import dev.trimtab.operations.port.ReplacedRecords;
+import dev.trimtab.operations.port.ReplacedRecordStore.ReplacedRecords;
 import java.io.BufferedReader;
 import java.io.StringReader;
 import java.nio.file.Path;

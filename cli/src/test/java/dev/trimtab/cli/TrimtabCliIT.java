@@ -23,7 +23,7 @@ import dev.trimtab.core.status.NameView;
 import dev.trimtab.core.status.RoundView;
 import dev.trimtab.link.message.TargetSample;
 import dev.trimtab.operations.fake.ManyNames;
-import dev.trimtab.operations.port.ReplacedRecords;
+import dev.trimtab.operations.port.ReplacedRecordStore.ReplacedRecords;
 import dev.trimtab.store.Decisions;
 import java.io.PrintWriter;
 import java.io.StringWriter;

@@ -20,7 +20,7 @@ import dev.trimtab.core.safety.Decision;
 import dev.trimtab.core.status.NameView;
 import dev.trimtab.core.status.RoundView;
 import dev.trimtab.operations.port.ReplacedRecordStore;
-import dev.trimtab.operations.port.ReplacedRecords;
+import dev.trimtab.operations.port.ReplacedRecordStore.ReplacedRecords;
 import dev.trimtab.operations.status.UnrehearsedProviders;
 import java.time.Instant;
 import java.time.InstantSource;

@@ -4,7 +4,7 @@ import dev.trimtab.core.control.ControlLoop;
 import dev.trimtab.core.name.ProviderId;
 import dev.trimtab.core.port.DnsProvider;
 import dev.trimtab.operations.port.ReplacedRecordStore;
-import dev.trimtab.operations.port.ReplacedRecords;
+import dev.trimtab.operations.port.ReplacedRecordStore.ReplacedRecords;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

@@ -15,7 +15,7 @@ import dev.trimtab.core.status.NameView;
 import dev.trimtab.core.status.RoundView;
 import dev.trimtab.operations.port.InterventionStore;
 import dev.trimtab.operations.port.ReplacedRecordStore;
-import dev.trimtab.operations.port.ReplacedRecords;
+import dev.trimtab.operations.port.ReplacedRecordStore.ReplacedRecords;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;

@@ -13,7 +13,7 @@ import dev.trimtab.core.records.Snapshot;
 import dev.trimtab.fake.FakeDnsProvider;
 import dev.trimtab.fake.FakeLeadership;
 import dev.trimtab.operations.fake.MemoryReplacedRecords;
-import dev.trimtab.operations.port.ReplacedRecords;
+import dev.trimtab.operations.port.ReplacedRecordStore.ReplacedRecords;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

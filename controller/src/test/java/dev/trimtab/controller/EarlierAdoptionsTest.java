@@ -10,7 +10,7 @@ import dev.trimtab.core.port.DnsProvider;
 import dev.trimtab.core.spec.FailureClass;
 import dev.trimtab.core.status.RoundView;
 import dev.trimtab.operations.fake.MemoryReplacedRecords;
-import dev.trimtab.operations.port.ReplacedRecords;
+import dev.trimtab.operations.port.ReplacedRecordStore.ReplacedRecords;
 import dev.trimtab.operations.status.AnsweredShares;
 import dev.trimtab.operations.status.RoundProblems;
 import java.time.Duration;

@@ -19,7 +19,7 @@ import dev.trimtab.fake.FakeDnsProvider;
 import dev.trimtab.fake.FakeLeadership;
 import dev.trimtab.operations.fake.MemoryInterventions;
 import dev.trimtab.operations.fake.MemoryReplacedRecords;
-import dev.trimtab.operations.port.ReplacedRecords;
+import dev.trimtab.operations.port.ReplacedRecordStore.ReplacedRecords;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

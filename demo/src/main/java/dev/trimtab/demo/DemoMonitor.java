@@ -1,5 +1,6 @@
 package dev.trimtab.demo;
 
+import dev.trimtab.demo.ControllerApi.CdnView;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;

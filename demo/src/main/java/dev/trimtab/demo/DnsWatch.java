@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
@@ -156,6 +157,32 @@ final class DnsWatch implements AutoCloseable {
             return Name.fromString(name, Name.root);
         } catch (TextParseException bug) {
             throw new IllegalArgumentException("not a DNS name: " + name, bug);
+        }
+    }
+
+    /**
+     * The result of one query from every source, which shows the shares that resolvers get.
+     *
+     * @param answers number of sources that got each target
+     * @param silent number of sources without a usable answer
+     */
+    record Sweep(Instant began, Instant ended, SortedMap<String, Integer> answers, int silent) {
+        Sweep {
+            answers = Collections.unmodifiableSortedMap(new TreeMap<>(answers));
+        }
+
+        int answered() {
+            return answers.values().stream().mapToInt(Integer::intValue).sum();
+        }
+
+        int count(String target) {
+            return answers.getOrDefault(target, 0);
+        }
+
+        /** Percentage of the answered sources; 0 if there was no answer. */
+        double percent(String target) {
+            int all = answered();
+            return all == 0 ? 0 : 100.0 * count(target) / all;
         }
     }
 }

@@ -6,6 +6,8 @@ import ch.qos.logback.core.joran.spi.JoranException;
 import dev.trimtab.cli.SiteDemo;
 import dev.trimtab.core.name.HostName;
 import dev.trimtab.core.spec.TargetSpec;
+import dev.trimtab.demo.ControllerApi.CdnView;
+import dev.trimtab.demo.DnsWatch.Sweep;
 import dev.trimtab.demo.Terminal.Tone;
 import dev.trimtab.dns.query.HostLookup;
 import dev.trimtab.result.FailureText;

@@ -2,6 +2,7 @@ package dev.trimtab.demo;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import dev.trimtab.demo.DnsWatch.Sweep;
 import dev.trimtab.demo.StandInEdge.StandInMode;
 import dev.trimtab.demo.Terminal.Tone;
 import java.io.IOException;

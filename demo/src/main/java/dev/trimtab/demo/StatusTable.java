@@ -1,5 +1,7 @@
 package dev.trimtab.demo;
 
+import dev.trimtab.demo.ControllerApi.CdnView;
+import dev.trimtab.demo.DnsWatch.Sweep;
 import dev.trimtab.demo.Terminal.Tone;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -2,6 +2,7 @@ package dev.trimtab.demo;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.trimtab.demo.ControllerApi.CdnView;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerRequest;

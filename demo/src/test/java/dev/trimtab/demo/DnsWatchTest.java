@@ -17,6 +17,7 @@ import dev.trimtab.core.records.WriteResult;
 import dev.trimtab.core.spec.Answer;
 import dev.trimtab.core.spec.NameSpec.RecordType;
 import dev.trimtab.core.spec.ProviderSpec;
+import dev.trimtab.demo.DnsWatch.Sweep;
 import dev.trimtab.dns.server.EmbeddedDns;
 import dev.trimtab.dns.server.ServedZone;
 import dev.trimtab.provider.embedded.EmbeddedProvider;

@@ -2,7 +2,8 @@ package dev.trimtab.demo;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.trimtab.demo.SmokeResult.Times;
+import dev.trimtab.demo.DemoMain.SmokeResult;
+import dev.trimtab.demo.DemoMain.SmokeResult.Times;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 

@@ -2,6 +2,8 @@ package dev.trimtab.demo;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.trimtab.demo.ControllerApi.CdnView;
+import dev.trimtab.demo.DnsWatch.Sweep;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

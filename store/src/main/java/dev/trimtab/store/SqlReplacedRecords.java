@@ -4,7 +4,6 @@ import dev.trimtab.core.event.PrintableText;
 import dev.trimtab.core.name.ProviderId;
 import dev.trimtab.core.name.SteeredName;
 import dev.trimtab.operations.port.ReplacedRecordStore;
-import dev.trimtab.operations.port.ReplacedRecords;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

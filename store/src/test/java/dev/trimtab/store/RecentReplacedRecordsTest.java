@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimtab.core.name.ProviderId;
 import dev.trimtab.core.name.SteeredName;
-import dev.trimtab.operations.port.ReplacedRecords;
+import dev.trimtab.operations.port.ReplacedRecordStore.ReplacedRecords;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;

@@ -8,7 +8,7 @@ import dev.trimtab.core.name.ProviderId;
 import dev.trimtab.core.name.SteeredName;
 import dev.trimtab.core.name.TargetId;
 import dev.trimtab.operations.port.ReplacedRecordStore;
-import dev.trimtab.operations.port.ReplacedRecords;
+import dev.trimtab.operations.port.ReplacedRecordStore.ReplacedRecords;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -8,9 +8,12 @@ import dev.trimtab.core.observe.PhaseDurations;
 import dev.trimtab.core.spec.Assertion;
 import dev.trimtab.core.spec.FailureClass;
 import dev.trimtab.core.spec.JsonPath;
+import dev.trimtab.core.spec.JsonPath.Step;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.Json;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
@@ -18,6 +21,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** Evaluates a response against the assertions of its check. Does not read the clock: {@code now} is an argument. */
 final class AssertionJudge {
@@ -281,5 +285,54 @@ final class AssertionJudge {
 
     private static Optional<String> failureIf(boolean broken, Supplier<String> why) {
         return broken ? Optional.of(why.get()) : Optional.empty();
+    }
+
+    /** Finds values in JSON. */
+    private static final class JsonValue {
+        private JsonValue() {}
+
+        /**
+         * The scalar at a path as text; empty when the path does not exist or leads to an object, an array or null. Keys may
+         * contain dots: {@code $.db.primary} also finds the key {@code db.primary}, unless there is a key {@code db} with
+         * {@code primary} in it.
+         */
+        static Optional<String> at(JsonPath path, Object root) {
+            return read(root, path.steps());
+        }
+
+        private static Optional<String> read(Object at, List<Step> steps) {
+            if (steps.isEmpty()) {
+                return at instanceof JsonObject || at instanceof JsonArray
+                        ? Optional.empty()
+                        : Optional.of(at.toString());
+            }
+            return switch (steps.getFirst()) {
+                case Step.Index index ->
+                    at instanceof JsonArray array && index.position() < array.size()
+                            ? next(array.getValue(index.position()), steps, 1)
+                            : Optional.empty();
+                case Step.Key key -> at instanceof JsonObject object ? member(object, key, steps) : Optional.empty();
+            };
+        }
+
+        private static Optional<String> member(JsonObject object, Step.Key first, List<Step> steps) {
+            StringBuilder name = new StringBuilder(first.name());
+            int used = 1;
+            while (true) {
+                Optional<String> found = next(object.getValue(name.toString()), steps, used);
+                if (found.isPresent()
+                        || !first.dotted()
+                        || used == steps.size()
+                        || !(steps.get(used) instanceof Step.Key more && more.dotted())) {
+                    return found;
+                }
+                name.append('.').append(more.name());
+                used++;
+            }
+        }
+
+        private static Optional<String> next(@Nullable Object value, List<Step> steps, int used) {
+            return value == null ? Optional.empty() : read(value, steps.subList(used, steps.size()));
+        }
     }
 }

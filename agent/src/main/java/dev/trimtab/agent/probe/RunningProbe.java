@@ -1,5 +1,6 @@
 package dev.trimtab.agent.probe;
 
+import dev.trimtab.agent.probe.Prober.ProbeResultWithEvidence;
 import dev.trimtab.core.observe.Outcome;
 import dev.trimtab.core.observe.PhaseDurations;
 import dev.trimtab.core.observe.ProbeResult;

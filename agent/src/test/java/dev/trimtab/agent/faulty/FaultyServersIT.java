@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimtab.agent.probe.AllowedRanges;
 import dev.trimtab.agent.probe.HttpProbers;
-import dev.trimtab.agent.probe.ProbeResultWithEvidence;
+import dev.trimtab.agent.probe.Prober.ProbeResultWithEvidence;
 import dev.trimtab.agent.probe.VantageProber;
 import dev.trimtab.core.observe.ProbeResult;
 import dev.trimtab.link.message.Decoding;

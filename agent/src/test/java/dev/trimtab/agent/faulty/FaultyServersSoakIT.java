@@ -3,7 +3,7 @@ package dev.trimtab.agent.faulty;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimtab.agent.probe.AllowedRanges;
-import dev.trimtab.agent.probe.ProbeResultWithEvidence;
+import dev.trimtab.agent.probe.Prober.ProbeResultWithEvidence;
 import dev.trimtab.agent.probe.VantageProber;
 import dev.trimtab.core.observe.Outcome;
 import dev.trimtab.core.observe.ProbeResult;

@@ -2,8 +2,8 @@ package dev.trimtab.agent.faulty;
 
 import com.sun.management.OperatingSystemMXBean;
 import dev.trimtab.agent.probe.Checks;
-import dev.trimtab.agent.probe.ProbeResultWithEvidence;
 import dev.trimtab.agent.probe.Prober;
+import dev.trimtab.agent.probe.Prober.ProbeResultWithEvidence;
 import dev.trimtab.core.observe.ProbeResult;
 import dev.trimtab.link.message.Check;
 import java.lang.management.ManagementFactory;

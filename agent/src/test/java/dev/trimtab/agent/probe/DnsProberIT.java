@@ -3,6 +3,7 @@ package dev.trimtab.agent.probe;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.github.benmanes.caffeine.cache.Ticker;
+import dev.trimtab.agent.probe.Prober.ProbeResultWithEvidence;
 import dev.trimtab.contract.FreePort;
 import dev.trimtab.core.name.HostName;
 import dev.trimtab.core.observe.Outcome;

@@ -3,6 +3,7 @@ package dev.trimtab.agent.probe;
 import static org.awaitility.Awaitility.await;
 
 import com.github.benmanes.caffeine.cache.Ticker;
+import dev.trimtab.agent.probe.Prober.ProbeResultWithEvidence;
 import dev.trimtab.dns.MachineResolvers;
 import io.netty.channel.EventLoopGroup;
 import java.time.Duration;

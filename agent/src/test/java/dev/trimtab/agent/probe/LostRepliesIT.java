@@ -3,6 +3,7 @@ package dev.trimtab.agent.probe;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.trimtab.agent.probe.Prober.ProbeResultWithEvidence;
 import dev.trimtab.core.name.HostName;
 import dev.trimtab.core.observe.Outcome;
 import dev.trimtab.core.observe.ProbeResult;

@@ -2,6 +2,7 @@ package dev.trimtab.agent.probe;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.trimtab.agent.probe.Prober.ProbeResultWithEvidence;
 import dev.trimtab.core.observe.Outcome;
 import dev.trimtab.core.observe.ProbeResult;
 import dev.trimtab.core.spec.Assertion;

@@ -29,7 +29,7 @@ import dev.trimtab.operations.drill.DrillOutcome;
 import dev.trimtab.operations.drill.DrillResults;
 import dev.trimtab.operations.drill.DrillRun;
 import dev.trimtab.operations.drill.Exposure;
-import dev.trimtab.operations.port.ReplacedRecords;
+import dev.trimtab.operations.port.ReplacedRecordStore.ReplacedRecords;
 import dev.trimtab.operations.schedule.DrillCoverage;
 import dev.trimtab.operations.status.PublicStatus;
 import dev.trimtab.sim.render.JsonOutput;

@@ -1,17 +1,22 @@
 package dev.trimtab.controller.http;
 
+import dev.trimtab.console.Console;
 import dev.trimtab.controller.cluster.PeerControllers;
 import dev.trimtab.controller.tls.CertificateExpiryEvents;
 import dev.trimtab.core.name.VantageId;
 import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpClientOptions;
 import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.http.RequestOptions;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import io.vertx.ext.web.handler.BodyHandler;
 import io.vertx.ext.web.handler.TimeoutHandler;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.security.cert.X509Certificate;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -226,5 +231,41 @@ public final class ApiServer implements AutoCloseable {
             return;
         }
         new ApiProblem(code, detail).answer(request.response(), path(request));
+    }
+
+    /** Connects the console to this controller's API, of which it is a client like any other. */
+    private static final class ConsoleConnection implements AutoCloseable {
+        /** Each page makes up to six requests at once, and each stream keeps a connection. */
+        private static final int CONNECTIONS_MAX = Console.REQUESTS_MAX * 6 + EventRoutes.STREAMS_MAX;
+
+        private final ApiListener listener;
+        private final PinnedClient client;
+
+        ConsoleConnection(Vertx vertx, ApiListener listener) {
+            this.listener = listener;
+            this.client = PinnedClient.of(
+                    vertx,
+                    listener::api,
+                    new HttpClientOptions().setKeepAliveTimeout(ApiListener.IDLE_SECONDS_MAX / 2),
+                    CONNECTIONS_MAX);
+        }
+
+        Console console(InstantSource clock) {
+            return new Console(client.http(), this::address, clock);
+        }
+
+        private RequestOptions address() {
+            PeerControllers.Api api = listener.api().orElseThrow();
+            InetAddress bound = api.address().getAddress();
+            return new RequestOptions()
+                    .setHost((bound.isAnyLocalAddress() ? InetAddress.getLoopbackAddress() : bound).getHostAddress())
+                    .setPort(api.address().getPort())
+                    .setSsl(api.pin().isPresent());
+        }
+
+        @Override
+        public void close() {
+            client.close();
+        }
     }
 }

@@ -1,9 +1,9 @@
 package dev.trimtab.controller.http;
 
 import dev.trimtab.controller.enrol.Enrolling;
+import dev.trimtab.controller.enrol.Enrolling.OwnGateway;
 import dev.trimtab.controller.enrol.EnrolmentTokens;
 import dev.trimtab.controller.enrol.EnrolmentTokens.Invitation;
-import dev.trimtab.controller.enrol.OwnGateway;
 import dev.trimtab.controller.enrol.VantageIssuer;
 import dev.trimtab.core.event.PrintableText;
 import dev.trimtab.core.name.Network;

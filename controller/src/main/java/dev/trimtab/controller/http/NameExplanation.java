@@ -6,7 +6,7 @@ import dev.trimtab.core.status.NameView;
 import dev.trimtab.core.status.RoundView;
 import dev.trimtab.core.sync.SyncStatus;
 import dev.trimtab.core.verify.Convergence;
-import dev.trimtab.operations.port.ReplacedRecords;
+import dev.trimtab.operations.port.ReplacedRecordStore.ReplacedRecords;
 import dev.trimtab.operations.status.ActiveProblems;
 import dev.trimtab.operations.status.CdnTraffic;
 import dev.trimtab.operations.status.Explanation;

@@ -12,7 +12,7 @@ import dev.trimtab.core.safety.RuleResult;
 import dev.trimtab.core.spec.NameSpec;
 import dev.trimtab.core.status.NameView;
 import dev.trimtab.core.status.RoundView;
-import dev.trimtab.operations.port.ReplacedRecords;
+import dev.trimtab.operations.port.ReplacedRecordStore.ReplacedRecords;
 import dev.trimtab.operations.status.ActiveProblems;
 import io.vertx.core.json.JsonObject;
 import java.time.Instant;

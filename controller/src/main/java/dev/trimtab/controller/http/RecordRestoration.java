@@ -2,7 +2,7 @@ package dev.trimtab.controller.http;
 
 import dev.trimtab.core.name.SteeredName;
 import dev.trimtab.core.records.Snapshot;
-import dev.trimtab.operations.port.ReplacedRecords;
+import dev.trimtab.operations.port.ReplacedRecordStore.ReplacedRecords;
 import java.util.List;
 
 /** Puts back the records that an adoption has replaced, for a name that is released. */

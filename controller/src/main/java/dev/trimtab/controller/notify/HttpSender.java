@@ -1,5 +1,6 @@
 package dev.trimtab.controller.notify;
 
+import dev.trimtab.controller.notify.Messenger.Answer;
 import dev.trimtab.core.event.PrintableText;
 import dev.trimtab.http.Http;
 import dev.trimtab.http.Proxies;

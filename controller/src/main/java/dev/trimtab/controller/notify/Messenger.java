@@ -19,4 +19,24 @@ interface Messenger {
     default NotificationQueue.Kept enqueue(NotificationQueue queue, List<Notification> notifications) {
         return queue.withNewest(notifications);
     }
+
+    /** What became of a notification at a service. No text contains a secret. */
+    sealed interface Answer {
+        /** @param says for an operator who tries the notifications */
+        record Taken(String says) implements Answer {}
+
+        /** The notification can be sent again. */
+        record NotTaken(String why) implements Answer {}
+
+        /** The receiver has unsubscribed. */
+        record Unwanted(String why) implements Answer {}
+
+        default String text() {
+            return switch (this) {
+                case Taken(String says) -> says;
+                case NotTaken(String why) -> why;
+                case Unwanted(String why) -> why;
+            };
+        }
+    }
 }

@@ -1,5 +1,6 @@
 package dev.trimtab.controller.notify;
 
+import dev.trimtab.controller.notify.Messenger.Answer;
 import dev.trimtab.core.event.Event;
 import dev.trimtab.core.name.ClockSkewGuard;
 import dev.trimtab.core.port.EventSink;

@@ -1,5 +1,6 @@
 package dev.trimtab.controller.notify;
 
+import dev.trimtab.controller.notify.Messenger.Answer;
 import dev.trimtab.controller.notify.RouteStatus.Outcome;
 import dev.trimtab.operations.alert.Notification;
 import dev.trimtab.operations.alert.NotificationQueue;

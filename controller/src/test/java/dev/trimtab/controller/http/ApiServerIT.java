@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.trimtab.core.event.Event;
 import dev.trimtab.core.name.ProviderId;
 import dev.trimtab.operations.contract.DrillStoreContract;
-import dev.trimtab.operations.port.ReplacedRecords;
+import dev.trimtab.operations.port.ReplacedRecordStore.ReplacedRecords;
 import io.vertx.core.Vertx;
 import java.io.BufferedReader;
 import java.io.InputStream;

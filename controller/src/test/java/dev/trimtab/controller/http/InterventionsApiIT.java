@@ -9,7 +9,7 @@ import dev.trimtab.core.name.SteeredName;
 import dev.trimtab.core.plan.Move;
 import dev.trimtab.core.safety.Decision;
 import dev.trimtab.core.safety.RuleResult;
-import dev.trimtab.operations.port.ReplacedRecords;
+import dev.trimtab.operations.port.ReplacedRecordStore.ReplacedRecords;
 import java.net.http.HttpResponse;
 import java.util.List;
 import java.util.Map;

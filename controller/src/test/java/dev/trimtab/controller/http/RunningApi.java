@@ -35,7 +35,7 @@ import dev.trimtab.operations.fake.MemoryDrills;
 import dev.trimtab.operations.fake.MemoryInterventions;
 import dev.trimtab.operations.fake.MemoryReplacedRecords;
 import dev.trimtab.operations.port.AuditTrail;
-import dev.trimtab.operations.port.ReplacedRecords;
+import dev.trimtab.operations.port.ReplacedRecordStore.ReplacedRecords;
 import dev.trimtab.result.Result;
 import dev.trimtab.sim.shadow.ShadowDrill;
 import dev.trimtab.store.Decisions;

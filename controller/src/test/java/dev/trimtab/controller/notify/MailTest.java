@@ -2,6 +2,7 @@ package dev.trimtab.controller.notify;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.trimtab.controller.notify.Messenger.Answer;
 import dev.trimtab.operations.alert.Alert;
 import dev.trimtab.operations.alert.Notification;
 import io.netty.pkitesting.CertificateBuilder;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.sun.net.httpserver.HttpServer;
 import dev.trimtab.controller.ProxyServer;
 import dev.trimtab.controller.gate.WebhookGate;
+import dev.trimtab.controller.notify.Messenger.Answer;
 import dev.trimtab.core.gate.OriginGate;
 import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.spec.CdnSpec;

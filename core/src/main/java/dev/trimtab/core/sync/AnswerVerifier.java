@@ -1,6 +1,7 @@
 package dev.trimtab.core.sync;
 
 import dev.trimtab.core.event.Event;
+import dev.trimtab.core.name.ProviderId;
 import dev.trimtab.core.port.DnsProvider;
 import dev.trimtab.core.port.LoopPorts;
 import dev.trimtab.core.port.Resolver;
@@ -13,7 +14,9 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -173,5 +176,30 @@ public final class AnswerVerifier {
                 .filter(servers -> !servers.isEmpty())
                 .findFirst()
                 .orElse(List.of());
+    }
+
+    /**
+     * Selects names for a detailed check of their answers. When many names change together, the others get a simple check:
+     * thousands of detailed checks would overload the name servers. Safe for use by all lanes.
+     */
+    static final class SampledNames {
+        /** Maximum for each provider. */
+        static final int PER_MINUTE = 30;
+
+        private final Map<ProviderId, Minute> minutes = new ConcurrentHashMap<>();
+
+        private record Minute(Instant began, int taken) {}
+
+        /** Whether one more name may be selected; counts it. */
+        boolean take(ProviderId provider, Instant now) {
+            Minute after = minutes.merge(
+                    provider,
+                    new Minute(now, 1),
+                    (minute, first) ->
+                            Duration.between(minute.began(), now).abs().compareTo(Duration.ofMinutes(1)) >= 0
+                                    ? first
+                                    : new Minute(minute.began(), minute.taken() + 1));
+            return after.taken() <= PER_MINUTE;
+        }
     }
 }

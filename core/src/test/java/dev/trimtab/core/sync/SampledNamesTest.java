@@ -3,6 +3,7 @@ package dev.trimtab.core.sync;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimtab.core.name.ProviderId;
+import dev.trimtab.core.sync.AnswerVerifier.SampledNames;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
 

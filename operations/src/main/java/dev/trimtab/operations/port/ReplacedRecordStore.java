@@ -3,6 +3,7 @@ package dev.trimtab.operations.port;
 import dev.trimtab.core.name.ProviderId;
 import dev.trimtab.core.name.SteeredName;
 import dev.trimtab.core.port.StoreException;
+import dev.trimtab.core.records.Snapshot;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -28,4 +29,11 @@ public interface ReplacedRecordStore {
 
     /** Says what is damaged when the records that were replaced last at a provider cannot be used. */
     Optional<String> damage(SteeredName name);
+
+    /**
+     * Foreign records that an operator has replaced by an adoption.
+     *
+     * @param raw the records in the provider's own format, as {@link Snapshot#raw} has them: its adapter can write them back
+     */
+    record ReplacedRecords(SteeredName name, ProviderId provider, Instant at, String actor, String raw) {}
 }

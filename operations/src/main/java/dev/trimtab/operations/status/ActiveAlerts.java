@@ -17,7 +17,7 @@ import dev.trimtab.core.sync.TestWriteHistory;
 import dev.trimtab.core.sync.TestWrites;
 import dev.trimtab.operations.alert.Alert;
 import dev.trimtab.operations.alert.Alert.Kind;
-import dev.trimtab.operations.alert.ObservedAlerts;
+import dev.trimtab.operations.alert.AlertState.ObservedAlerts;
 import dev.trimtab.operations.drill.Drill;
 import dev.trimtab.operations.drill.DrillRun;
 import dev.trimtab.operations.text.Sentence;

@@ -2,7 +2,7 @@ package dev.trimtab.operations.status;
 
 import dev.trimtab.core.event.Event;
 import dev.trimtab.operations.alert.Alert;
-import dev.trimtab.operations.alert.ObservedAlerts;
+import dev.trimtab.operations.alert.AlertState.ObservedAlerts;
 import dev.trimtab.operations.text.Sentence;
 import java.time.Duration;
 import java.time.Instant;

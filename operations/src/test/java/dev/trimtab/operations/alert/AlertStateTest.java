@@ -3,6 +3,7 @@ package dev.trimtab.operations.alert;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimtab.operations.alert.Alert.Kind;
+import dev.trimtab.operations.alert.AlertState.ObservedAlerts;
 import dev.trimtab.operations.alert.Notification.Phase;
 import java.time.Duration;
 import java.time.Instant;

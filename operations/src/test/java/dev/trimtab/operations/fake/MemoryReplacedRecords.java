@@ -4,7 +4,6 @@ import dev.trimtab.core.name.ProviderId;
 import dev.trimtab.core.name.SteeredName;
 import dev.trimtab.core.port.StoreException;
 import dev.trimtab.operations.port.ReplacedRecordStore;
-import dev.trimtab.operations.port.ReplacedRecords;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

@@ -10,7 +10,7 @@ import dev.trimtab.chaos.fault.FaultKind;
 import dev.trimtab.chaos.fault.Schedule;
 import dev.trimtab.chaos.history.History;
 import dev.trimtab.chaos.invariant.Invariant;
-import dev.trimtab.chaos.invariant.Violation;
+import dev.trimtab.chaos.invariant.Invariant.Violation;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;

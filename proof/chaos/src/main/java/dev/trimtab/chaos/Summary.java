@@ -7,7 +7,7 @@ import dev.trimtab.chaos.fault.FaultKind;
 import dev.trimtab.chaos.history.Entry;
 import dev.trimtab.chaos.invariant.FollowsSoon;
 import dev.trimtab.chaos.invariant.HistoryStats;
-import dev.trimtab.chaos.invariant.Violation;
+import dev.trimtab.chaos.invariant.Invariant.Violation;
 import java.util.Arrays;
 import java.util.List;
 import java.util.TreeSet;

@@ -4,7 +4,7 @@ import dev.trimtab.chaos.fault.FaultKind;
 import dev.trimtab.chaos.history.Entry;
 import dev.trimtab.chaos.invariant.FollowsSoon;
 import dev.trimtab.chaos.invariant.HistoryStats;
-import dev.trimtab.chaos.invariant.Violation;
+import dev.trimtab.chaos.invariant.Invariant.Violation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

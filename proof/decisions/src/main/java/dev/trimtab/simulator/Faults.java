@@ -10,6 +10,7 @@ import dev.trimtab.core.spec.Automation;
 import dev.trimtab.core.spec.CdnKind;
 import dev.trimtab.core.spec.FailureClass;
 import dev.trimtab.sim.world.SimProvider;
+import dev.trimtab.simulator.SimulatedWorld.ProviderConditions;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -9,6 +9,7 @@ import dev.trimtab.core.records.WeightedAnswer;
 import dev.trimtab.core.spec.NameSpec;
 import dev.trimtab.core.spec.Spec;
 import dev.trimtab.core.spec.VantageSpec;
+import dev.trimtab.sim.world.SimProvider;
 import dev.trimtab.sim.world.SimStore;
 import dev.trimtab.sim.world.SimWorld;
 import dev.trimtab.sim.world.SimZone;
@@ -159,5 +160,29 @@ final class SimulatedWorld extends SimWorld {
 
     Invariants invariants() {
         return invariants;
+    }
+
+    /** The results of calls to one DNS provider, for all controllers. */
+    static final class ProviderConditions {
+        private SimProvider.CallResult kind = SimProvider.CallResult.FINE;
+        private double chance;
+
+        /** From now on this number of calls has the given result. */
+        void turn(SimProvider.CallResult next, double probability) {
+            kind = next;
+            chance = probability;
+        }
+
+        void calm() {
+            turn(SimProvider.CallResult.FINE, 0);
+        }
+
+        boolean fine() {
+            return chance == 0;
+        }
+
+        SimProvider.CallResult next(SeededRandom random) {
+            return random.chance(chance) ? kind : SimProvider.CallResult.FINE;
+        }
     }
 }

@@ -23,6 +23,7 @@ import dev.trimtab.provider.adapter.CallContext;
 import dev.trimtab.provider.adapter.FailoverEndpoints;
 import dev.trimtab.provider.adapter.Json;
 import dev.trimtab.provider.adapter.ServiceAdapter;
+import dev.trimtab.provider.batch.SharedWork;
 import dev.trimtab.result.ApiFailure.Kind;
 import dev.trimtab.result.Result;
 import dev.trimtab.secret.ApiKey;
@@ -32,6 +33,9 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -255,5 +259,52 @@ public final class PowerDnsProvider extends ServiceAdapter {
     protected WriteResult write(TestRecord test, CallContext context) {
         PowerDnsRecordSet set = PowerDnsRecordSet.text(test.owner().value(), TestRecord.TTL.toSeconds(), test.text());
         return patch(body(List.of(), List.of(set)), context);
+    }
+
+    /**
+     * Limits parallel writes. They run in parallel until the server fails one of several with HTTP 500: with SQLite,
+     * PowerDNS fails all parallel writers but one ("database is locked"), and each would be repeated a second later. From
+     * then on this process sends one write at a time.
+     */
+    static final class WriteConcurrency {
+        private static final int SERVER_ERROR = 500;
+
+        private final SharedWork turn = new SharedWork();
+        private final AtomicInteger running = new AtomicInteger();
+        private final AtomicLong started = new AtomicLong();
+        private volatile boolean sequential;
+
+        /** Sends one write within the time limit. A write that has to wait longer than that is not sent. */
+        Result<String> write(CallContext context, Supplier<Result<String>> send) {
+            Duration timeout = context.left();
+            return sequential
+                    ? turn.run(context, shared -> context.left().toMillis() > 0 ? send.get() : notSent(timeout))
+                            .orElseGet(() -> notSent(timeout))
+                    : sendInParallel(send);
+        }
+
+        private Result<String> sendInParallel(Supplier<Result<String>> send) {
+            int others = running.getAndIncrement();
+            long number = started.incrementAndGet();
+            try {
+                Result<String> exchange = send.get();
+                boolean alone = others == 0 && started.get() == number;
+                if (!alone
+                        && exchange.failure()
+                                .filter(why -> why.status() == SERVER_ERROR)
+                                .isPresent()) {
+                    sequential = true;
+                }
+                return exchange;
+            } finally {
+                running.decrementAndGet();
+            }
+        }
+
+        private static Result<String> notSent(Duration timeout) {
+            return Result.failed(
+                    Kind.NOT_SENT,
+                    "not sent: it waited " + timeout.toMillis() + " ms for other writes to this provider");
+        }
     }
 }

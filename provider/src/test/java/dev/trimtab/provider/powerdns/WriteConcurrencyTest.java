@@ -3,6 +3,7 @@ package dev.trimtab.provider.powerdns;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimtab.provider.adapter.CallContext;
+import dev.trimtab.provider.powerdns.PowerDnsProvider.WriteConcurrency;
 import dev.trimtab.result.ApiFailure;
 import dev.trimtab.result.ApiFailure.Kind;
 import dev.trimtab.result.Result;

@@ -6,6 +6,7 @@ import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.name.Shares;
 import dev.trimtab.core.name.SteeredName;
+import dev.trimtab.core.observe.Report;
 import dev.trimtab.core.plan.Move;
 import dev.trimtab.core.plan.Plan;
 import dev.trimtab.core.plan.Situation;
@@ -19,16 +20,19 @@ import dev.trimtab.core.safety.SafetyReview;
 import dev.trimtab.core.status.NameView;
 import dev.trimtab.core.status.RoundView;
 import dev.trimtab.operations.whatif.DryRun;
+import dev.trimtab.sim.replay.Policy.ScriptStep;
 import dev.trimtab.sim.replay.Script;
-import dev.trimtab.sim.replay.ScriptStep;
 import dev.trimtab.sim.world.SimController;
 import dev.trimtab.sim.world.SimFeed;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -301,6 +305,54 @@ final class InjectedFaults {
             refused.add("drain " + target);
         } else {
             engine.world().store().interventions().put(drain);
+        }
+    }
+
+    /** Stores the reports of a time span of a script and sends them again later. */
+    private static final class ReplayedReports {
+        private static final int ALL = Integer.MAX_VALUE;
+
+        private final Instant from;
+        private final Instant until;
+        private final Duration begins;
+        private final int rate;
+        private final List<List<Report>> kept = new ArrayList<>();
+        private final Queue<List<Report>> unsent = new ArrayDeque<>();
+        private boolean begun;
+
+        /**
+         * @param line the line with the injected fault {@code replay_reports}: the time span, and the number of stored
+         *     rounds that are sent per step
+         */
+        ReplayedReports(Script script, Script.Line line, Script.Inject inject) {
+            this.begins = line.from();
+            this.from =
+                    script.t0().plus(inject.duration("replay_reports", "from").orElse(Duration.ZERO));
+            this.until =
+                    script.t0().plus(inject.duration("replay_reports", "to").orElse(script.length()));
+            this.rate = inject.word("replay_reports", "rate")
+                    .map(word -> Integer.parseInt(word.toLowerCase(Locale.ROOT).replaceAll("\\D.*", "")))
+                    .orElse(ALL);
+        }
+
+        /** Stores the reports of one round. */
+        void keep(List<Report> reports, Instant at) {
+            if (!begun && !at.isBefore(from) && at.isBefore(until)) {
+                kept.add(reports);
+            }
+        }
+
+        /** The reports to send again in this step. */
+        List<Report> due(Duration at) {
+            if (!begun && at.compareTo(begins) >= 0) {
+                begun = true;
+                unsent.addAll(kept);
+            }
+            List<Report> due = new ArrayList<>();
+            for (int round = 0; round < rate && !unsent.isEmpty(); round++) {
+                due.addAll(unsent.remove());
+            }
+            return due;
         }
     }
 }

@@ -12,6 +12,7 @@ import dev.trimtab.core.records.Capabilities;
 import dev.trimtab.core.spec.NameSpec;
 import dev.trimtab.core.spec.Spec;
 import dev.trimtab.core.spec.TargetSpec;
+import dev.trimtab.sim.recording.RecordingReader.RecordingEntry;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;

@@ -1,6 +1,6 @@
 package dev.trimtab.sim.render;
 
-import dev.trimtab.sim.replay.PublishedDecision;
+import dev.trimtab.sim.replay.Policy.PublishedDecision;
 import dev.trimtab.sim.replay.ReplayRun;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

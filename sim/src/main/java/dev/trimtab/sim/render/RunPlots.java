@@ -1,6 +1,6 @@
 package dev.trimtab.sim.render;
 
-import dev.trimtab.sim.replay.PublishedDecision;
+import dev.trimtab.sim.replay.Policy.PublishedDecision;
 import dev.trimtab.sim.replay.ReplayRun;
 import dev.trimtab.sim.replay.Script;
 import java.util.ArrayList;

@@ -1,6 +1,7 @@
 package dev.trimtab.sim.replay;
 
 import dev.trimtab.config.Cursor;
+import dev.trimtab.sim.replay.Policy.PublishedDecision;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

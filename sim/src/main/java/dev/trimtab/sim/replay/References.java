@@ -1,5 +1,7 @@
 package dev.trimtab.sim.replay;
 
+import dev.trimtab.sim.replay.Policy.PublishedDecision;
+import dev.trimtab.sim.replay.Policy.ScriptStep;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

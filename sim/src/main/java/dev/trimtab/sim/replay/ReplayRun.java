@@ -1,5 +1,7 @@
 package dev.trimtab.sim.replay;
 
+import dev.trimtab.sim.replay.Policy.PublishedDecision;
+import dev.trimtab.sim.replay.Policy.ScriptStep;
 import dev.trimtab.sim.world.DnsFollowers;
 import java.time.Duration;
 import java.util.ArrayList;

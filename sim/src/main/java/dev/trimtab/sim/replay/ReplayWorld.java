@@ -1,6 +1,7 @@
 package dev.trimtab.sim.replay;
 
 import dev.trimtab.core.spec.ProbeKind;
+import dev.trimtab.sim.replay.Policy.ScriptStep;
 import dev.trimtab.sim.world.SimCache;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -7,6 +7,7 @@ import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.name.Shares;
 import dev.trimtab.core.spec.NameSpec;
 import dev.trimtab.core.spec.Spec;
+import dev.trimtab.sim.recording.RecordingReader.RecordingEntry;
 import java.io.ByteArrayInputStream;
 import java.util.List;
 import java.util.Map;

@@ -2,6 +2,8 @@ package dev.trimtab.sim.replay;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.trimtab.sim.replay.Policy.PublishedDecision;
+import dev.trimtab.sim.replay.Policy.ScriptStep;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

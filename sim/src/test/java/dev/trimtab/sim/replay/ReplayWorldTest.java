@@ -3,6 +3,7 @@ package dev.trimtab.sim.replay;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import dev.trimtab.sim.replay.Policy.ScriptStep;
 import dev.trimtab.sim.world.DnsFollowers;
 import java.math.BigDecimal;
 import java.math.BigInteger;

@@ -19,4 +19,17 @@ public interface Invariant {
                 .sorted(Comparator.comparingLong(Violation::at))
                 .toList();
     }
+
+    /**
+     * A violation of an invariant.
+     *
+     * @param at when it was observed
+     * @param sentence the observation, with its numbers
+     */
+    record Violation(String invariant, long at, String sentence) {
+        @Override
+        public String toString() {
+            return invariant + " at " + at + " ms: " + sentence;
+        }
+    }
 }

@@ -3,6 +3,7 @@ package dev.trimtab.chaos.invariant;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimtab.chaos.history.Entry;
+import dev.trimtab.chaos.invariant.Invariant.Violation;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

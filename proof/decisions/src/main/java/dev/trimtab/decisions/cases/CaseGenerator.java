@@ -1,5 +1,6 @@
 package dev.trimtab.decisions.cases;
 
+import dev.trimtab.decisions.cases.Case.Change;
 import dev.trimtab.decisions.cases.Configuration.Provider;
 import dev.trimtab.decisions.cases.Configuration.Region;
 import dev.trimtab.decisions.run.CaseEvent;

@@ -2,6 +2,7 @@ package dev.trimtab.decisions.cases;
 
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.trimtab.decisions.cases.Case.Change;
 import dev.trimtab.decisions.cases.Configuration.Provider;
 import dev.trimtab.decisions.cases.Configuration.Region;
 import dev.trimtab.decisions.run.CaseEvent;

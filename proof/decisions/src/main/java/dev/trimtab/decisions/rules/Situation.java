@@ -1,8 +1,8 @@
 package dev.trimtab.decisions.rules;
 
 import dev.trimtab.decisions.cases.Case;
+import dev.trimtab.decisions.cases.Case.Change;
 import dev.trimtab.decisions.cases.Cdn;
-import dev.trimtab.decisions.cases.Change;
 import dev.trimtab.decisions.cases.Configuration;
 import dev.trimtab.decisions.cases.Settings;
 import dev.trimtab.decisions.run.CaseEvent;

@@ -4,9 +4,9 @@ import static dev.trimtab.decisions.rules.Check.at;
 import static dev.trimtab.decisions.rules.Check.percent;
 
 import dev.trimtab.decisions.cases.Case;
+import dev.trimtab.decisions.cases.Case.Change;
 import dev.trimtab.decisions.cases.CaseText;
 import dev.trimtab.decisions.cases.Cdn;
-import dev.trimtab.decisions.cases.Change;
 import dev.trimtab.decisions.cases.Settings;
 import dev.trimtab.decisions.run.CaseEvent;
 import dev.trimtab.decisions.run.Trace;
