@@ -3,6 +3,7 @@ package dev.trimtab.cli;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.BufferedReader;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -33,6 +34,11 @@ abstract class ApiCommand extends Subcommand implements Callable<Integer> {
     }
 
     abstract ExitCode run(Client client, Output output);
+
+    /** Begins a wait that ends after this time at the latest. */
+    Waiting waiting(Duration limit) {
+        return new Waiting(limit, this::message);
+    }
 
     /** Whether the command runs at a terminal and prints tables. */
     boolean interactive() {

@@ -8,16 +8,13 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.cli.Operation.Request;
 import dev.trimtab.core.event.Event;
-import java.io.BufferedReader;
-import java.io.IOException;
-import java.io.InputStreamReader;
-import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import picocli.CommandLine.Command;
@@ -171,22 +168,14 @@ final class EventsCommand extends ApiCommand {
     }
 
     private void follow(Client client, Request stream, Output output) {
-        try (BufferedReader lines =
-                new BufferedReader(new InputStreamReader(client.stream(stream), StandardCharsets.UTF_8))) {
-            for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-                if (line.startsWith("data: ")) {
-                    JsonNode event = JSON.readTree(line.substring(6));
-                    if (event.has("oldestId")) {
-                        message(text(event.path("reason")));
-                    } else if (!detail(event)) {
-                        print(event, output);
-                    }
-                }
+        Waiting.follow(client, stream, "", event -> {
+            if (event.has("oldestId")) {
+                message(text(event.path("reason")));
+            } else if (!event.isMissingNode() && !detail(event)) {
+                print(event, output);
             }
-        } catch (IOException broken) {
-            throw new CliFailure(ExitCode.UNREACHABLE, "the stream was interrupted: " + broken.getMessage());
-        }
-        throw new CliFailure(ExitCode.UNREACHABLE, "the server closed the stream");
+            return Optional.empty();
+        });
     }
 
     private void header(Output output) {

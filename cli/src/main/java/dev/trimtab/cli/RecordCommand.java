@@ -6,8 +6,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -68,7 +66,11 @@ final class RecordCommand extends ApiCommand {
                         ExitCode.USAGE, "--max-size: not a size such as 256MiB, at least 16KiB: " + size));
         Request reports = Operation.REPORT_STREAM.request().with("names", String.join(",", names));
         Recorder recorder = new Recorder(client, reports, out, bytesMax, duration, this::message);
-        Recorder.Done done = untilStopped(recorder);
+        Recorder.Done done = Waiting.stoppable(
+                recorder::record,
+                () -> recorder.stop(Recorder.Why.INTERRUPTED),
+                CLOSING_MAX,
+                () -> message("the recording could not be closed in time; its last seconds are missing"));
         output.line(out + ": " + done.reports() + " reports, " + done.bytes() + " bytes"
                 + (done.gaps() == 0
                         ? ""
@@ -76,36 +78,5 @@ final class RecordCommand extends ApiCommand {
                                 + " reports lost because this command was too slow)")
                 + "; ended by " + Recorder.word(done.why()));
         return done.why() == Recorder.Why.INTERRUPTED ? ExitCode.INTERRUPTED : ExitCode.OK;
-    }
-
-    /** Ctrl-C and SIGTERM end the recording. The process waits until the file is closed. */
-    private Recorder.Done untilStopped(Recorder recorder) {
-        CountDownLatch closed = new CountDownLatch(1);
-        Thread hook = Thread.ofPlatform().name("stop").unstarted(() -> {
-            recorder.stop(Recorder.Why.INTERRUPTED);
-            try {
-                if (!closed.await(CLOSING_MAX.toMillis(), TimeUnit.MILLISECONDS)) {
-                    message("the recording could not be closed in time; its last seconds are missing");
-                }
-            } catch (InterruptedException goingDown) {
-                Thread.currentThread().interrupt();
-            }
-        });
-        Runtime.getRuntime().addShutdownHook(hook);
-        try {
-            return recorder.record();
-        } finally {
-            closed.countDown();
-            unhook(hook);
-        }
-    }
-
-    private static void unhook(Thread hook) {
-        try {
-            Runtime.getRuntime().removeShutdownHook(hook);
-        } catch (IllegalStateException goingDown) {
-            // The process is already shutting down; the hook closes the file.
-            return;
-        }
     }
 }

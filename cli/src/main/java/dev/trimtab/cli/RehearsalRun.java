@@ -20,7 +20,6 @@ import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.CountDownLatch;
 
 /** Runs a rehearsal at one provider, and prints each step when it has ended. Ctrl-C removes the records first. */
 final class RehearsalRun {
@@ -58,37 +57,15 @@ final class RehearsalRun {
             }
         }
         Rehearsal rehearsal = preflight.rehearsal(api, name, scratch, this::print);
-        CountDownLatch ended = new CountDownLatch(1);
-        Thread interrupted = new Thread(() -> {
-            rehearsal.stop();
-            awaited(ended);
-        });
-        Runtime.getRuntime().addShutdownHook(interrupted);
-        try {
-            RehearsalReport report =
-                    cleanUp ? rehearsal.removed() : rehearsal.run(name, ProviderTypes.commonRegions(name, spec));
-            summary(report, cleanUp);
-            return report;
-        } finally {
-            ended.countDown();
-            release(interrupted);
-        }
-    }
-
-    private static void release(Thread hook) {
-        try {
-            Runtime.getRuntime().removeShutdownHook(hook);
-        } catch (IllegalStateException interrupted) {
-            // After Ctrl-C the hook runs already, and ends by itself.
-        }
-    }
-
-    private static void awaited(CountDownLatch ended) {
-        try {
-            ended.await();
-        } catch (InterruptedException ending) {
-            Thread.currentThread().interrupt();
-        }
+        return Waiting.stoppable(
+                () -> {
+                    RehearsalReport report = cleanUp
+                            ? rehearsal.removed()
+                            : rehearsal.run(name, ProviderTypes.commonRegions(name, spec));
+                    summary(report, cleanUp);
+                    return report;
+                },
+                rehearsal::stop);
     }
 
     private void print(Step step) {

@@ -8,7 +8,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.config.AmountParser;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -30,13 +29,8 @@ import picocli.CommandLine.Option;
             "Example: trimtab selftest --wait 3m"
         })
 final class SelfTestCommand extends ApiCommand {
-    private static final Duration PAUSE = Duration.ofSeconds(1);
-
     /** Enough for the first probes of the other targets. A target that stays unknown must not use up a long --wait. */
     private static final Duration FIRST_PROBES_MAX = Duration.ofMinutes(1);
-
-    /** Errors that waiting does not resolve. */
-    private static final Set<ExitCode> FINAL = Set.of(ExitCode.USAGE, ExitCode.NOT_ALLOWED, ExitCode.INTERRUPTED);
 
     @Option(
             names = "--wait",
@@ -59,15 +53,15 @@ final class SelfTestCommand extends ApiCommand {
                 .orElseThrow(() -> new CliFailure(ExitCode.USAGE, "--wait is not a duration such as 90s"));
         Optional<DnsQuestion> question =
                 Optional.ofNullable(dns).filter(server -> !server.isEmpty()).map(DnsQuestion::to);
-        long end = System.nanoTime() + wait.toNanos();
-        Waited waited = waited(client, end);
-        JsonNode overview = waited.overview();
-        // The DNS server keeps its time to answer.
-        end += waited.forProbesNanos();
+        Waiting ready = waiting(wait);
+        JsonNode first = ready.until(() -> client.call(Operation.OVERVIEW.request()), SelfTestCommand::canSteer);
+        // The DNS server keeps its time to answer, however long the probes take.
+        Duration forDns = ready.left();
+        JsonNode overview = canSteer(first) ? probed(client, first, ready.atMost(FIRST_PROBES_MAX)) : first;
         if (!output.printed(overview)) {
             StatusText.print(overview, client.server(), output);
         }
-        if (!StatusCommand.obstacles(overview).isEmpty()) {
+        if (!canSteer(overview)) {
             StatusCommand.obstacles(overview)
                     .forEach(obstacle -> message("failed after " + patience + ": " + obstacle.asText()));
             return ExitCode.CANNOT_STEER;
@@ -85,57 +79,30 @@ final class SelfTestCommand extends ApiCommand {
                     + (unknown.size() == 1 ? "" : " and " + (unknown.size() - 1) + " more")
                     + " is unknown; `trimtab health NAME` shows what each vantage sees");
         }
-        if (question.isPresent() && !answered(client, question.get(), overview, end)) {
+        if (question.isPresent() && !answered(client, question.get(), overview, waiting(forDns))) {
             return ExitCode.ERROR;
         }
         return drained(client, overview);
     }
 
-    /** @param forProbesNanos how long the test waited for probes after the installation could steer */
-    private record Waited(JsonNode overview, long forProbesNanos) {}
+    private static boolean canSteer(JsonNode overview) {
+        return StatusCommand.obstacles(overview).isEmpty();
+    }
 
     /**
-     * Waits until the installation can steer, and then until the health of every target with a configured share is known.
-     * The first overview without obstacles passes the test: later obstacles, and errors that may pass, are only reported.
+     * Waits until the health of every target with a configured share is known. The test has passed already, so later
+     * obstacles are only reported.
      */
-    private Waited waited(Client client, long end) {
-        Set<String> reported = new HashSet<>();
-        JsonNode passed = null;
-        long passedAt = 0;
-        while (true) {
-            long now = System.nanoTime();
-            boolean late = now >= end || (passed != null && now - passedAt >= FIRST_PROBES_MAX.toNanos());
-            List<String> troubles = new ArrayList<>();
-            try {
-                JsonNode overview = client.call(Operation.OVERVIEW.request());
-                if (StatusCommand.obstacles(overview).isEmpty()) {
-                    passedAt = passed == null ? System.nanoTime() : passedAt;
-                    passed = overview;
-                } else if (passed != null) {
-                    StatusCommand.obstacles(overview).forEach(obstacle -> troubles.add(obstacle.asText()));
-                } else if (late) {
-                    return new Waited(overview, 0);
-                }
-            } catch (CliFailure failure) {
-                if (FINAL.contains(failure.exit()) || (late && passed == null)) {
-                    throw failure;
-                }
-                troubles.add(String.valueOf(failure.getMessage()));
-            }
-            troubles.removeAll(reported);
-            reported.addAll(troubles);
-            troubles.forEach(trouble -> message("while waiting: " + trouble));
-            if (passed != null
-                    && (late
-                            || unknown(
-                                            passed,
-                                            target ->
-                                                    target.path("configuredBp").asInt() > 0)
-                                    .isEmpty())) {
-                return new Waited(passed, System.nanoTime() - passedAt);
-            }
-            pause();
-        }
+    private static JsonNode probed(Client client, JsonNode passed, Waiting waiting) {
+        Predicate<JsonNode> hasShare = target -> target.path("configuredBp").asInt() > 0;
+        return waiting.from(
+                passed,
+                before -> {
+                    JsonNode overview = client.call(Operation.OVERVIEW.request());
+                    StatusCommand.obstacles(overview).forEach(obstacle -> waiting.report(obstacle.asText()));
+                    return canSteer(overview) ? overview : before;
+                },
+                overview -> unknown(overview, hasShare).isEmpty());
     }
 
     /** Those of these targets whose health is unknown in a region, as "CDN of NAME". */
@@ -153,17 +120,13 @@ final class SelfTestCommand extends ApiCommand {
         return List.copyOf(unknown);
     }
 
-    private boolean answered(Client client, DnsQuestion question, JsonNode overview, long end) {
+    private boolean answered(Client client, DnsQuestion question, JsonNode overview, Waiting waiting) {
         List<DnsQuestion.Wanted> wanted = DnsQuestion.wanted(client, overview);
         if (wanted.isEmpty()) {
             message("skipped: no provider has the type embedded, so the embedded DNS server has no zone");
         }
         for (DnsQuestion.Wanted one : wanted) {
-            String problem = question.problem(one);
-            while (!problem.isEmpty() && System.nanoTime() < end) {
-                pause();
-                problem = question.problem(one);
-            }
+            String problem = waiting.until(() -> question.problem(one), String::isEmpty);
             if (!problem.isEmpty()) {
                 message("failed: " + problem);
                 return false;
@@ -208,14 +171,5 @@ final class SelfTestCommand extends ApiCommand {
         body.set("names", PlanText.strings(List.of(name)));
         body.set("regions", PlanText.strings(List.of("*")));
         return body;
-    }
-
-    private static void pause() {
-        try {
-            Thread.sleep(PAUSE);
-        } catch (InterruptedException interrupted) {
-            Thread.currentThread().interrupt();
-            throw new CliFailure(ExitCode.INTERRUPTED, "interrupted");
-        }
     }
 }
