@@ -12,7 +12,6 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -54,9 +53,6 @@ final class AdoptCommand extends ChangeCommand {
             paramLabel = "DIGEST",
             description = "Digest of the existing records, as this command prints it. Without it nothing is changed.")
     String digest = "";
-
-    @Mixin
-    Consent consent = new Consent();
 
     @Override
     ExitCode run(Client client, Output output) {
@@ -117,13 +113,13 @@ final class AdoptCommand extends ChangeCommand {
             adoptions.print(output);
         }
         adoptions.proposed().forEach(this::warn);
-        if (dryRun || adoptions.proposed().isEmpty() || !(consent.yes || interactive())) {
+        if (dryRun || adoptions.proposed().isEmpty() || !(yes || interactive())) {
             if (!output.printed(adoptions.proposed())
                     && !dryRun
                     && !adoptions.proposed().isEmpty()) {
                 output.line("nothing was changed; to take the records over, repeat the command with --yes");
             }
-        } else if (consent.yes || confirmed("Replace these records now?")) {
+        } else if (agreed("Replace these records now?")) {
             output.printed(adoptions.confirm(output));
         } else {
             return ExitCode.ERROR;
@@ -137,7 +133,7 @@ final class AdoptCommand extends ChangeCommand {
         ObjectNode body = JsonNodeFactory.instance.objectNode();
         if (!digest.isEmpty()) {
             body.put("digest", digest);
-            if (!dryRun && !mayEndanger(List.of(client.dryRun().call(adopt, body)), consent)) {
+            if (!dryRun && !mayEndanger(List.of(client.dryRun().call(adopt, body)))) {
                 return ExitCode.ERROR;
             }
         }

@@ -43,12 +43,13 @@ final class ApproveCommand extends ChangeCommand {
             }
             show(seen, output);
             digest = text(decision.path("planDigest"));
-            if (dryRun || !interactive()) {
+            // Not even --yes approves a plan that the user has not seen.
+            if (!asks()) {
                 output.command(
                         "", "nothing was changed; to approve the plan, run:", "trimtab approve " + name + " " + digest);
                 return ExitCode.OK;
             }
-            if (!confirmed("Approve plan " + digest + "?")) {
+            if (!agreed("Approve plan " + digest + "?")) {
                 return ExitCode.ERROR;
             }
         }

@@ -59,7 +59,7 @@ final class DrainCommand extends InterventionCommand {
 
     @Override
     boolean asks() {
-        return !rules.yes && !emergency;
+        return super.asks() && !emergency;
     }
 
     @Override

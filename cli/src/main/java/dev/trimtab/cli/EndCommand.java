@@ -9,14 +9,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** Ends an intervention that is given by its id or by its CDN or name. */
 abstract class EndCommand extends ChangeCommand {
-    @Mixin
-    Consent consent = new Consent();
-
     private final InterventionKind kind;
 
     EndCommand(InterventionKind kind) {
@@ -31,7 +27,7 @@ abstract class EndCommand extends ChangeCommand {
         String id = id(client.call(kind.list.request()).path("items"));
         Request end = kind.end.request(id);
         JsonNode plan = client.dryRun().call(end);
-        if (!dryRun && !mayEndanger(List.of(plan), consent)) {
+        if (!dryRun && !mayEndanger(List.of(plan))) {
             return ExitCode.ERROR;
         }
         JsonNode ended = dryRun ? plan : client.call(end);

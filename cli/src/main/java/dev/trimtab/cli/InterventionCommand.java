@@ -33,11 +33,6 @@ abstract class InterventionCommand extends ChangeCommand {
         return false;
     }
 
-    /** Whether questions are allowed. */
-    boolean asks() {
-        return true;
-    }
-
     void show(JsonNode plan, Output output) {
         PlanText.print(plan, output);
     }
@@ -54,14 +49,14 @@ abstract class InterventionCommand extends ChangeCommand {
             return plan.path("allowed").asBoolean() ? ExitCode.OK : ExitCode.SAFETY_RULE;
         }
         boolean reviewed = false;
-        if (asks() && interactive()) {
+        if (asks()) {
             JsonNode plan = client.dryRun().call(start().request(), body);
             // If a safety rule refuses the plan, the request below fails with its reason.
             reviewed = plan.path("allowed").asBoolean() && (needsConfirmation() || endangersUsers(plan));
             if (reviewed) {
                 show(plan, output);
                 warn(plan);
-                if (!confirmed("Do this now?")) {
+                if (!agreed("Do this now?")) {
                     return ExitCode.ERROR;
                 }
                 body.set("expectPlanDigest", plan.path("planDigest"));

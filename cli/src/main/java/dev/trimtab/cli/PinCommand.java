@@ -44,11 +44,6 @@ final class PinCommand extends InterventionCommand {
     }
 
     @Override
-    boolean asks() {
-        return !rules.yes;
-    }
-
-    @Override
     ObjectNode body() {
         ObjectNode body =
                 JsonNodeFactory.instance.objectNode().put("name", name).put("region", region);

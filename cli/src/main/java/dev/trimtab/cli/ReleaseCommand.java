@@ -11,7 +11,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -47,9 +46,6 @@ final class ReleaseCommand extends ChangeCommand {
     @Option(names = "--reason", paramLabel = "TEXT", description = "Reason, recorded in the audit log.")
     String reason = "released by hand";
 
-    @Mixin
-    Consent consent = new Consent();
-
     @Override
     ExitCode run(Client client, Output output) {
         if (restore && weights) {
@@ -57,7 +53,7 @@ final class ReleaseCommand extends ChangeCommand {
         }
         ArrayNode answers = JsonNodeFactory.instance.arrayNode();
         List<String> wanted = NamesOrAll.of(names, all);
-        if ((restore || weights) && !dryRun && !agreed(client, all && restore ? adopted(client) : wanted)) {
+        if ((restore || weights) && !dryRun && !reviewed(client, all && restore ? adopted(client) : wanted)) {
             return ExitCode.ERROR;
         }
         if (all && restore) {
@@ -95,7 +91,7 @@ final class ReleaseCommand extends ChangeCommand {
     }
 
     /** Names who gets which share, its health and the TTL before records change. Asks at a terminal; scripts go on. */
-    private boolean agreed(Client client, List<String> wanted) {
+    private boolean reviewed(Client client, List<String> wanted) {
         for (String name : wanted) {
             try {
                 JsonNode plan = client.dryRun().call(Operation.START_FREEZE.request(), body(name, scope()));
@@ -107,7 +103,7 @@ final class ReleaseCommand extends ChangeCommand {
                 // The request itself fails the same way, and its reason is printed then.
             }
         }
-        return consent.yes || !interactive() || confirmed("Change these records now?");
+        return agreed("Change these records now?");
     }
 
     private String scope() {

@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.StreamSupport;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -32,9 +31,6 @@ final class ResumeCommand extends ChangeCommand {
 
     @Option(names = "--all", description = "End every release.")
     boolean all;
-
-    @Mixin
-    Consent consent = new Consent();
 
     /** Whether a freeze is a release, which only this command ends by its name. */
     static boolean isRelease(JsonNode freeze) {
@@ -71,7 +67,7 @@ final class ResumeCommand extends ChangeCommand {
             }
         }
         List<JsonNode> plans = ends.stream().map(client.dryRun()::call).toList();
-        if (!dryRun && !mayEndanger(plans, consent)) {
+        if (!dryRun && !mayEndanger(plans)) {
             return ExitCode.ERROR;
         }
         ArrayNode answers = JsonNodeFactory.instance.arrayNode();

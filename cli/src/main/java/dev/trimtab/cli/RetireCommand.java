@@ -3,6 +3,7 @@ package dev.trimtab.cli;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.trimtab.cli.Operation.Request;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -17,7 +18,7 @@ import picocli.CommandLine.Parameters;
             "Example: trimtab retire old.example.com --confirm old.example.com \\",
             "           --record \"old.example.com. CNAME\""
         })
-final class RetireCommand extends ApiCommand {
+final class RetireCommand extends ChangeCommand {
     @Parameters(paramLabel = "NAME", converter = NameArgument.class)
     String name = "";
 
@@ -40,10 +41,20 @@ final class RetireCommand extends ApiCommand {
     ExitCode run(Client client, Output output) {
         ObjectNode body = JsonNodeFactory.instance.objectNode().put("confirm", confirm);
         body.set("records", PlanText.strings(records));
-        JsonNode answer = client.call(Operation.RETIRE.request(name), body);
-        if (!output.printed(answer)) {
-            answer.path("removed").forEach(record -> output.line("removed " + record.asText()));
+        Request retire = Operation.RETIRE.request(name);
+        if (asks()) {
+            print("would remove ", client.dryRun().call(retire, body), output);
+            if (!agreed("Retire " + name + " now?")) {
+                return ExitCode.ERROR;
+            }
         }
+        print(dryRun ? "would remove " : "removed ", client.call(retire, body), output);
         return ExitCode.OK;
+    }
+
+    private static void print(String done, JsonNode answer, Output output) {
+        if (!output.printed(answer)) {
+            answer.path("removed").forEach(record -> output.line(done + record.asText()));
+        }
     }
 }

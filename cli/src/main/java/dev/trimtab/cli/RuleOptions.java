@@ -8,9 +8,4 @@ import picocli.CommandLine.Option;
 final class RuleOptions {
     @Option(names = "--override-rule", paramLabel = "RULE", description = "Override this safety rule (repeatable).")
     List<String> overridden = new ArrayList<>();
-
-    @Option(
-            names = {"-y", "--yes"},
-            description = "Do not ask for confirmation at a terminal.")
-    boolean yes;
 }

@@ -29,7 +29,7 @@ import picocli.CommandLine.Parameters;
         name = "token",
         description = "Print a token with which one machine joins as this vantage. Requires the role config-admin.",
         footer = {"", "Example: trimtab vantage token fra --network AS64501"})
-final class VantageTokenCommand extends ApiCommand {
+final class VantageTokenCommand extends ChangeCommand {
     @Parameters(paramLabel = "NAME", description = "Name of the vantage in the configuration.")
     String name = "";
 
@@ -84,12 +84,23 @@ final class VantageTokenCommand extends ApiCommand {
             body.put("network", network).put("region", region);
         }
         Optional<VantageSpec> added = Optional.ofNullable(file).map(any -> entry());
+        // A vantage gets a vote, so a new one changes what a quorum is.
+        if (!network.isEmpty() && !agreed("Let " + name + " join as a vantage in network " + network + "?")) {
+            return ExitCode.ERROR;
+        }
         Client.Proven made = client.prove(Operation.INVITE_VANTAGE.request(), body);
         if (file != null && added.isPresent()) {
             // After the request, which ends the key of a machine that had this name before.
             addTo(file, added.get());
         }
         JsonNode answer = made.answer();
+        if (dryRun) {
+            if (!output.printed(answer)) {
+                output.line("a token for vantage " + name + " would be valid until " + text(answer.path("until"))
+                        + "; nothing was changed");
+            }
+            return ExitCode.OK;
+        }
         String token = token(made).text();
         if (interactive()) {
             output.line("Run this as root on the new machine, until " + text(answer.path("until")) + ":");
@@ -148,6 +159,7 @@ final class VantageTokenCommand extends ApiCommand {
             case VantageEdit.Result.Present present -> message(edited + " has vantage " + name + " already");
             case VantageEdit.Result.Refused refused ->
                 throw new CliFailure(ExitCode.USAGE, edited + " was not changed: " + refused.why());
+            case VantageEdit.Result.Edited next when dryRun -> message("would add vantage " + name + " to " + edited);
             case VantageEdit.Result.Edited next -> {
                 try {
                     SmallFile.edit(edited, next.text());

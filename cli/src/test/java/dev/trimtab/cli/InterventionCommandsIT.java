@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -327,6 +328,39 @@ class InterventionCommandsIT {
                 .isZero();
     }
 
+    private static String[] retire(String... more) {
+        String old = "old.steer.example.com";
+        return Stream.concat(Stream.of("retire", old, "--confirm", old, "--record", old + ". CNAME"), Stream.of(more))
+                .toArray(String[]::new);
+    }
+
+    @Test
+    void a_dry_run_of_retire_lists_the_records_and_removes_none() {
+        assertThat(interactive("y", retire("--dry-run")))
+                .isEqualTo(new CommandResult(0, "would remove old.steer.example.com. CNAME\n", ""));
+        assertThat(script(retire("--dry-run", "-o", "json")).out()).contains("\"dryRun\" : true");
+        assertThat(script(retire("--dry-run", "--record", "other")).exit()).isEqualTo(5);
+        assertThat(api.done).isEmpty();
+        assertThat(api.auditLog.chains().toString()).doesNotContain("retire");
+    }
+
+    @Test
+    void retire_asks_only_at_a_terminal() {
+        CommandResult no = interactive("", retire());
+        assertThat(no.exit()).isEqualTo(1);
+        assertThat(no.out()).isEqualTo("would remove old.steer.example.com. CNAME\n");
+        assertThat(no.err()).contains("[y/N]", "nothing was changed");
+        CommandResult refused = interactive("y", retire("--record", "other"));
+        assertThat(refused.err()).contains("list exactly").doesNotContain("[y/N]");
+        assertThat(api.done).isEmpty();
+
+        CommandResult removed = new CommandResult(0, "removed old.steer.example.com. CNAME\n", "");
+        assertThat(script(retire())).isEqualTo(removed);
+        assertThat(interactive("n", retire("--yes"))).isEqualTo(removed);
+        assertThat(interactive("y", retire()).out()).endsWith(removed.out());
+        assertThat(api.done).hasSize(3);
+    }
+
     @Test
     void approve_shows_the_waiting_plan_and_needs_a_digest_or_a_confirmation() {
         assertThat(script("approve", WWW).out()).startsWith("no plan waits for approval");
@@ -338,6 +372,7 @@ class InterventionCommandsIT {
                 .containsPattern("default +east 50% west 50% +east 100%");
         assertThat(api.done).isEmpty();
         assertThat(interactive("no", "approve", WWW).exit()).isEqualTo(1);
+        assertThat(interactive("yes", "approve", WWW, "--yes").out()).contains("nothing was changed");
         assertThat(api.done).isEmpty();
         assertThat(interactive("yes", "approve", WWW).out()).contains("is approved");
         String digest = shown.out().strip().replaceAll("(?s).* ", "");

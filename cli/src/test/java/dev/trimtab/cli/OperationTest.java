@@ -7,11 +7,15 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.trimtab.arch.GeneratedFile;
 import java.io.IOException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.StringJoiner;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 class OperationTest {
@@ -44,6 +48,30 @@ class OperationTest {
             }
         }
         return constants.toString();
+    }
+
+    @Test
+    void every_command_that_sends_a_change_has_dry_run_and_confirmation() throws IOException {
+        List<String> changes = Pattern.compile("(\\w+)\\(\"(?!GET)")
+                .matcher(constants())
+                .results()
+                .map(found -> "Operation." + found.group(1) + ".")
+                .toList();
+        List<String> without = new ArrayList<>();
+        try (DirectoryStream<Path> files = Files.newDirectoryStream(SOURCE.getParent(), "*.java")) {
+            for (Path file : files) {
+                // One part for each command of a file.
+                for (String command : Files.readString(file).split("@Command", -1)) {
+                    if (command.contains("extends ApiCommand")
+                            && changes.stream().anyMatch(command::contains)) {
+                        without.add(file.getFileName().toString());
+                    }
+                }
+            }
+        }
+        assertThat(without)
+                .as("console only signs its caller in, and selftest sends only dry runs; others extend ChangeCommand")
+                .containsExactlyInAnyOrder("ConsoleCommand.java", "SelfTestCommand.java");
     }
 
     @Test

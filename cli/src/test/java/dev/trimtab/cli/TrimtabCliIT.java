@@ -232,13 +232,43 @@ class TrimtabCliIT {
         assertThat(err.toString()).containsOnlyOnce("while waiting: ").contains("the health of the targets is known");
     }
 
-    private static void startUntilItPauses(FutureTask<?> test) {
+    @Test
+    void a_wait_ends_with_the_last_answer_or_error_and_at_once_when_waiting_cannot_help() throws Exception {
+        api.view.set(Optional.of(Rounds.unprobed()));
+        CommandResult obstacle = run("selftest", "--wait", "1s");
+        assertThat(obstacle.exit()).isEqualTo(11);
+        assertThat(obstacle.err()).startsWith("failed after 1s: ");
+
+        String dead = "http://127.0.0.1:" + FreePort.any();
+        CommandResult error =
+                cli("selftest", "--wait", "1s", "--server", dead, "--token-file", api.tokenFile.toString());
+        assertThat(error.exit()).isEqualTo(7);
+        assertThat(error.err()).containsSubsequence("while waiting: no controller", "trimtab: no controller");
+
+        Path wrong = Files.writeString(directory.resolve("wrong"), "not-the-token");
+        CommandResult refused = cli("selftest", "--wait", "5s", "--server", api.url, "--token-file", wrong.toString());
+        assertThat(refused.exit()).isEqualTo(4);
+        assertThat(refused.err()).doesNotContain("while waiting");
+    }
+
+    @Test
+    void an_interrupted_wait_gives_exit_code_130() throws Exception {
+        api.view.set(Optional.of(Rounds.unprobed()));
+        FutureTask<CommandResult> test = new FutureTask<>(() -> run("selftest"));
+
+        startUntilItPauses(test).interrupt();
+
+        assertThat(test.get()).isEqualTo(new CommandResult(130, "", "trimtab: interrupted\n"));
+    }
+
+    private static Thread startUntilItPauses(FutureTask<?> test) {
         Thread running = Thread.ofPlatform().start(test);
         Awaitility.await("the pause before the second request")
                 .atMost(Duration.ofSeconds(30))
                 .until(() -> test.isDone()
                         || Stream.of(running.getStackTrace())
                                 .anyMatch(frame -> frame.getMethodName().equals("pause")));
+        return running;
     }
 
     @Test
