@@ -71,6 +71,16 @@ public record Explanation(
         return new Explanation(decision, headline(name, decision), evidence, plan, rules(decision));
     }
 
+    /** All sentences, in this order. JSON output names this method in a list of fields. */
+    public List<String> text() {
+        List<String> text = new ArrayList<>();
+        text.add(headline);
+        text.addAll(evidence);
+        text.addAll(plan);
+        text.addAll(rules);
+        return text;
+    }
+
     private static String headline(NameSpec name, Decision decision) {
         return switch (decision.disposition()) {
             case KEEP ->
