@@ -3,7 +3,6 @@ package dev.trimtab.cli;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.trimtab.cli.Operation.Request;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -41,20 +40,11 @@ final class RetireCommand extends ChangeCommand {
     ExitCode run(Client client, Output output) {
         ObjectNode body = JsonNodeFactory.instance.objectNode().put("confirm", confirm);
         body.set("records", PlanText.strings(records));
-        Request retire = Operation.RETIRE.request(name);
-        if (asks()) {
-            print("would remove ", client.dryRun().call(retire, body), output);
-            if (!agreed("Retire " + name + " now?")) {
-                return ExitCode.ERROR;
-            }
-        }
-        print(dryRun ? "would remove " : "removed ", client.call(retire, body), output);
-        return ExitCode.OK;
-    }
-
-    private static void print(String done, JsonNode answer, Output output) {
+        JsonNode answer = client.call(Operation.RETIRE.request(name), body);
         if (!output.printed(answer)) {
+            String done = dryRun ? "would remove " : "removed ";
             answer.path("removed").forEach(record -> output.line(done + record.asText()));
         }
+        return ExitCode.OK;
     }
 }

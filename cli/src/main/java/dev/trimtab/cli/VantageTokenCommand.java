@@ -84,10 +84,6 @@ final class VantageTokenCommand extends ChangeCommand {
             body.put("network", network).put("region", region);
         }
         Optional<VantageSpec> added = Optional.ofNullable(file).map(any -> entry());
-        // A vantage gets a vote, so a new one changes what a quorum is.
-        if (!network.isEmpty() && !agreed("Let " + name + " join as a vantage in network " + network + "?")) {
-            return ExitCode.ERROR;
-        }
         Client.Proven made = client.prove(Operation.INVITE_VANTAGE.request(), body);
         if (file != null && added.isPresent()) {
             // After the request, which ends the key of a machine that had this name before.

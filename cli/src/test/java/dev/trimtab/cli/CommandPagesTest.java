@@ -51,8 +51,8 @@ class CommandPagesTest {
                 - In a terminal, long rows wrap. In a file or a pipe, each row is one line. `NO_COLOR` turns colours off.
                 - The token is always read from a file. You cannot pass the token itself.
                 - If a controller may have received a change, the command does not send it to another one.
-                - At a terminal, a command asks before it drains all names, overrides a rule, retires a name, adds a vantage, or sends
-                  users to a failing CDN. Any answer but yes changes nothing (exit 1). Scripts are never asked.
+                - At a terminal, a command asks before it drains all names, overrides a rule, or sends users to a failing CDN. Any
+                  answer but yes changes nothing (exit 1). Scripts are never asked.
 
                 [Agents](../agents.md) describes the command `trimtab-agent`.
 

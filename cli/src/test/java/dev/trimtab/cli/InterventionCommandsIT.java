@@ -345,20 +345,9 @@ class InterventionCommandsIT {
     }
 
     @Test
-    void retire_asks_only_at_a_terminal() {
-        CommandResult no = interactive("", retire());
-        assertThat(no.exit()).isEqualTo(1);
-        assertThat(no.out()).isEqualTo("would remove old.steer.example.com. CNAME\n");
-        assertThat(no.err()).contains("[y/N]", "nothing was changed");
-        CommandResult refused = interactive("y", retire("--record", "other"));
-        assertThat(refused.err()).contains("list exactly").doesNotContain("[y/N]");
-        assertThat(api.done).isEmpty();
-
-        CommandResult removed = new CommandResult(0, "removed old.steer.example.com. CNAME\n", "");
-        assertThat(script(retire())).isEqualTo(removed);
-        assertThat(interactive("n", retire("--yes"))).isEqualTo(removed);
-        assertThat(interactive("y", retire()).out()).endsWith(removed.out());
-        assertThat(api.done).hasSize(3);
+    void retire_asks_nothing_because_its_options_confirm_it() {
+        assertThat(interactive("n", retire())).isEqualTo(new CommandResult(0, "removed old.steer.example.com. CNAME\n", ""));
+        assertThat(api.done).hasSize(1);
     }
 
     @Test

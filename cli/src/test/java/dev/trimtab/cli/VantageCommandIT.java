@@ -10,9 +10,7 @@ import dev.trimtab.link.TlsFiles;
 import dev.trimtab.link.message.KeyPem;
 import dev.trimtab.link.pki.Certificates;
 import io.vertx.core.Vertx;
-import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.StringReader;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,9 +37,6 @@ class VantageCommandIT {
 
     private RunningApi api;
     private KeyPair link;
-
-    /** What the user types at a terminal; empty for a script. */
-    private Optional<String> typed = Optional.empty();
 
     private static CommandResult run(String... arguments) {
         return CommandResult.of(arguments);
@@ -117,8 +112,7 @@ class VantageCommandIT {
                 "--ca-file",
                 at("pki/ca/ca.crt")));
         arguments.addAll(List.of(more));
-        return CommandResult.of(
-                typed.map(text -> new BufferedReader(new StringReader(text))), arguments.toArray(String[]::new));
+        return run(arguments.toArray(String[]::new));
     }
 
     private CommandResult enrol(String token, String folder) throws IOException {
@@ -287,21 +281,6 @@ class VantageCommandIT {
         assertThat(Files.readString(file) + api.auditLog.chains() + api.keys).isEqualTo(before);
         assertThat(enrol(earlier, "new").exit()).isZero();
         assertThat(token("operator", "iad", add).exit()).isEqualTo(ExitCode.NOT_ALLOWED.code());
-    }
-
-    @Test
-    void a_new_vantage_needs_a_yes_at_a_terminal() throws Exception {
-        typed = Optional.of("n");
-        CommandResult no = token("config-admin", "iad", "--network", "AS64503");
-        assertThat(no.exit()).isEqualTo(1);
-        assertThat(no.err()).contains("in network AS64503? [y/N]", "nothing was changed");
-        assertThat(api.auditLog.chains().toString()).doesNotContain("enrol.invite");
-
-        assertThat(token("config-admin", "iad").out()).as("without --network").contains("trimtab-agent join ");
-        assertThat(token("config-admin", "iad", "--network", "AS64503", "--yes").out())
-                .contains("trimtab-agent join ");
-        typed = Optional.of("y");
-        assertThat(token("config-admin", "iad", "--network", "AS64503").out()).contains("trimtab-agent join ");
     }
 
     @Test
