@@ -24,6 +24,7 @@ class CommandPagesTest {
 
     private static final String CONNECTION = "`--server`, `--ca-file`, `--token-file`";
     private static final String OUTPUT = "`--output`, `--no-headers`";
+    private static final String CHANGE = "connection, format, `--dry-run`, `--yes`";
 
     private static final Pattern SOURCE = Pattern.compile("https://[^\\s,\"]+");
 
@@ -59,8 +60,9 @@ class CommandPagesTest {
                 ## Shared options
 
                 Each command below names those that it has. "Connection" means %s. "Format" means %s.
+                "Change" means %s.
 
-                """.formatted(CONNECTION, OUTPUT)
+                """.formatted(CONNECTION, OUTPUT, CHANGE)
                         + String.join("", shared)
                         + commands.stream()
                                 .map(command -> section(command, shared))
@@ -160,7 +162,8 @@ class CommandPagesTest {
                 .map(option -> "`" + option.longestName() + "`")
                 .collect(Collectors.joining(", "))
                 .replace(CONNECTION, "connection")
-                .replace(OUTPUT, "format");
+                .replace(OUTPUT, "format")
+                .replace(CHANGE, "change");
         // The examples stay in the help, except for those that the usage line does not show.
         String[] footer = String.join("\n", command.usageMessage().footer()).split("Example: ", 2);
         return Stream.of(

@@ -346,7 +346,8 @@ class InterventionCommandsIT {
 
     @Test
     void retire_asks_nothing_because_its_options_confirm_it() {
-        assertThat(interactive("n", retire())).isEqualTo(new CommandResult(0, "removed old.steer.example.com. CNAME\n", ""));
+        assertThat(interactive("n", retire()))
+                .isEqualTo(new CommandResult(0, "removed old.steer.example.com. CNAME\n", ""));
         assertThat(api.done).hasSize(1);
     }
 
