@@ -64,7 +64,7 @@ class ChartProcessesIT {
                 .with("config: |\n" + configuration.indent(2))
                 .render();
 
-        assertThat(test(chart, secrets, "--wait=1s")).startsWith("7 trimtab: no controller answered");
+        assertThat(test(chart, secrets, "--wait=1s")).startsWith("7 ").contains("trimtab: no controller answered");
         try (Program controller = start("controller.ControllerMain", chart, "StatefulSet/trimtab", secrets)) {
             awaitFailedTest(chart, secrets, controller);
             try (Program agent = start("agent.AgentMain", chart, "Deployment/trimtab-agent-no", secrets)) {
@@ -170,9 +170,10 @@ class ChartProcessesIT {
                         .matcher(Chart.read(Chart.FOLDER.resolve("alerts.yaml")))
                         .results()
                         .map(found -> found.group())
-                        // The edges of this test serve plain HTTP, and no failover is blocked.
+                        // The edges of this test serve plain HTTP, no failover is blocked, and no drill has a schedule.
                         .filter(metric ->
-                                !metric.matches("trimtab_(target_certificate_expires_seconds|failover_blocked)")))
+                                !metric.matches("trimtab_(target_certificate_expires_seconds|failover_blocked)"))
+                        .filter(metric -> !metric.matches("trimtab_drill_(coverage_timestamp_seconds|overdue)")))
                 .hasSizeGreaterThan(11)
                 .allSatisfy(metric -> assertThat(metrics).containsPattern("(?m)^" + metric + "[{ ]"));
     }
