@@ -56,7 +56,8 @@ final class SafetyRulesPage {
             - While the load of an origin is unknown (`origin.rps`, `origin.projectedRps`, `origin.projectedShare`), the rule stops
               returns. If the cause is a [signal](../regions-origin-standby.md#signals) without a value, all failovers continue. If the configuration
               lacks the signal or `cache`, the rule also stops failovers to an origin, and `trimtab validate` warns.
-            - If regions differ, `atLeast` applies to the lowest value and `atMost` to the highest.
+            - Each region that changes is judged alone. Refused users go to the next target.
+            - A share or projected load past its limit may stay or improve.
 
             | fact | unit | is |
             | --- | --- | --- |

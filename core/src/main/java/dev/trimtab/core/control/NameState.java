@@ -10,6 +10,7 @@ import dev.trimtab.core.records.Generation;
 import dev.trimtab.core.records.Publication;
 import dev.trimtab.core.safety.Decider;
 import dev.trimtab.core.safety.Decision;
+import dev.trimtab.core.safety.SafetyContext.Condition;
 import dev.trimtab.core.spec.NameSpec;
 import java.time.Instant;
 import java.util.Optional;
@@ -26,7 +27,7 @@ import java.util.TreeMap;
  * @param waitingSince when the oldest of the plans was accepted that no provider may have taken yet. {@link Instant#EPOCH} if
  *     that is unknown, as for a stored plan
  * @param health the newest verdicts
- * @param satisfiedSince since when the condition of each custom safety rule with a required time is true, by rule id
+ * @param satisfiedSince since when the condition of each custom safety rule with a required time is true, by region
  * @param decision the newest decision; empty before the first one
  * @param lastMove the newest decision that changed or would have changed shares
  * @param keptFor the input of the newest decision, if it kept the plan while a CDN is not in use. It may be repeated then
@@ -37,7 +38,7 @@ public record NameState(
         Generation inherited,
         Instant waitingSince,
         NameHealth health,
-        SortedMap<String, Instant> satisfiedSince,
+        SortedMap<Condition, Instant> satisfiedSince,
         Optional<Decision> decision,
         Optional<Decision> lastMove,
         Optional<Decider.Input> keptFor) {
@@ -99,7 +100,7 @@ public record NameState(
     }
 
     /** For a decision that does not wait for any provider. */
-    public NameState satisfied(SortedMap<String, Instant> since) {
+    public NameState satisfied(SortedMap<Condition, Instant> since) {
         return new NameState(memory, true, inherited, waitingSince, health, since, decision, lastMove, keptFor);
     }
 
@@ -137,7 +138,7 @@ public record NameState(
         if (past == memory && satisfiedSince.isEmpty()) {
             return this;
         }
-        TreeMap<String, Instant> since = new TreeMap<>(satisfiedSince);
+        TreeMap<Condition, Instant> since = new TreeMap<>(satisfiedSince);
         since.replaceAll((rule, at) -> ClockSkewGuard.happened(at, now));
         Instant waiting = ClockSkewGuard.happened(waitingSince, now);
         return new NameState(past, recordsRead, inherited, waiting, health, since, decision, lastMove, keptFor);

@@ -22,6 +22,7 @@ import dev.trimtab.core.safety.Decision;
 import dev.trimtab.core.safety.RecentFailovers;
 import dev.trimtab.core.safety.RuleResult;
 import dev.trimtab.core.safety.SafetyContext;
+import dev.trimtab.core.safety.SafetyContext.Condition;
 import dev.trimtab.core.safety.SafetyReview;
 import dev.trimtab.core.spec.Automation;
 import dev.trimtab.core.spec.NameSpec;
@@ -147,7 +148,7 @@ public final class Reconciler {
         Decider.Outcome alone = candidate.outcome();
         Decider.Outcome outcome = alone.moves().isEmpty() ? alone : Decider.withOtherNames(asked, alone);
         Decision decision = outcome.decision();
-        SortedMap<String, Instant> satisfied = satisfied(asked, decision);
+        SortedMap<Condition, Instant> satisfied = satisfied(asked, decision);
         boolean continues = StepEvents.continues(before.decision(), decision);
         NameState after = new NameState(
                 memory(candidate, outcome),
@@ -221,7 +222,7 @@ public final class Reconciler {
     }
 
     /** Since when the conditions of custom rules are true for the plan. */
-    private static SortedMap<String, Instant> satisfied(Decider.Input asked, Decision decision) {
+    private static SortedMap<Condition, Instant> satisfied(Decider.Input asked, Decision decision) {
         return decision.wanted()
                 .filter(wanted -> rulesMeasureTime(asked.situation().spec()))
                 .map(wanted ->

@@ -9,8 +9,12 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /** The interventions that are in force at one time, the newest first. */
 public record Interventions(List<Intervention> active) {
@@ -108,22 +112,30 @@ public record Interventions(List<Intervention> active) {
     }
 
     /**
-     * What asks for a change of the shares in a region: its pin, or else the drains of the CDNs that lose users.
+     * The overridden rules for each group of users that operators move in a region: those of its pin, or else those of the drains of
+     * each CDN that loses users.
      *
      * @param before empty before the first plan
      */
-    public List<Intervention> moving(SteeredName name, RegionId region, Optional<Shares> before, Shares after) {
+    public Stream<Set<String>> overrides(SteeredName name, RegionId region, Optional<Shares> before, Shares after) {
         if (before.equals(Optional.of(after))) {
-            return List.of();
+            return Stream.empty();
         }
-        return pinOf(name, region)
-                .<List<Intervention>>map(List::of)
-                .orElseGet(() -> active.stream()
-                        .filter(one -> one instanceof Intervention.Drain drain
-                                && drain.covers(name, region, drain.cdn())
-                                && before.filter(old -> old.of(drain.cdn()) > after.of(drain.cdn()))
-                                        .isPresent())
-                        .toList());
+        Optional<Intervention.Pin> pin = pinOf(name, region);
+        if (pin.isPresent()) {
+            return Stream.of(pin.get().claim().overridesRules());
+        }
+        Map<CdnId, Set<String>> byCdn = new TreeMap<>();
+        for (Intervention one : active) {
+            if (one instanceof Intervention.Drain drain
+                    && drain.covers(name, region, drain.cdn())
+                    && before.filter(old -> old.of(drain.cdn()) > after.of(drain.cdn()))
+                            .isPresent()) {
+                byCdn.computeIfAbsent(drain.cdn(), first -> new TreeSet<>())
+                        .addAll(drain.claim().overridesRules());
+            }
+        }
+        return byCdn.values().stream();
     }
 
     /** Whether a drain or pin concerns a name. */

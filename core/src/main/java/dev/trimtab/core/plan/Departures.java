@@ -76,7 +76,7 @@ final class Departures {
     /** The departures from the targets that have users. */
     private List<Departure> each(Function<Target, Optional<Departure>> departure) {
         return targets()
-                .filter(from -> from.heldBp() > 0)
+                .filter(from -> from.heldBp() > 0 && !refused.refuses(from))
                 .flatMap(from -> departure.apply(from).stream())
                 .toList();
     }

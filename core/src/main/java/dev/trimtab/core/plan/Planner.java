@@ -18,6 +18,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -47,9 +48,7 @@ public final class Planner {
         this.towardsGoal = new GoalMoves(situation, limits, this::note);
     }
 
-    /**
-     * Targets that a safety rule keeps from getting more users, and regions that it keeps as they are.
-     */
+    /** What safety rules hold: regions stay as they are, and targets get no more users and have no {@link Departures}. */
     public record Refused(Set<RegionId> regions, Set<TargetStates.Key> targets) {
         public static final Refused NOTHING = new Refused(Set.of(), Set.of());
 
@@ -63,9 +62,9 @@ public final class Planner {
             return new Refused(Set.copyOf(more), targets);
         }
 
-        public Refused with(RegionId region, CdnId cdn) {
+        public Refused with(RegionId region, List<CdnId> cdns) {
             Set<TargetStates.Key> more = new HashSet<>(targets);
-            more.add(new TargetStates.Key(region, cdn));
+            cdns.forEach(cdn -> more.add(new TargetStates.Key(region, cdn)));
             return new Refused(regions, Set.copyOf(more));
         }
 
@@ -73,7 +72,7 @@ public final class Planner {
         Refused with(CapacityLimits.Limit full) {
             Refused more = this;
             for (RegionId region : full.regions()) {
-                more = more.with(region, full.cdn());
+                more = more.with(region, List.of(full.cdn()));
             }
             return more;
         }
@@ -112,6 +111,36 @@ public final class Planner {
         /** The same moves in one region only. */
         public Proposal in(RegionId region) {
             return new Proposal(why, base, base.orElseThrow().with(region, plan.in(region)), begins, early);
+        }
+
+        /** Only the users who leave or reach one CDN there. */
+        public Proposal in(RegionId region, CdnId cdn) {
+            int gain = gainBp(region, cdn);
+            Map<CdnId, Long> others = (gain > 0 ? losing(region) : gaining(region))
+                    .stream().collect(Collectors.toMap(other -> other, other ->
+                            (long) Math.abs(gainBp(region, other))));
+            TreeMap<CdnId, Integer> shares =
+                    new TreeMap<>(base.orElseThrow().in(region).bp());
+            shares.merge(cdn, gain, Integer::sum);
+            Shares.apportion(Math.abs(gain), others)
+                    .forEach((other, bp) -> shares.merge(other, gain > 0 ? -bp : bp, Integer::sum));
+            return new Proposal(why, base, base.orElseThrow().with(region, new Shares(shares)), begins, early);
+        }
+
+        public List<CdnId> gaining(RegionId region) {
+            return plan.in(region).bp().keySet().stream()
+                    .filter(cdn -> gainBp(region, cdn) > 0)
+                    .toList();
+        }
+
+        public List<CdnId> losing(RegionId region) {
+            return base.orElseThrow().in(region).bp().keySet().stream()
+                    .filter(cdn -> gainBp(region, cdn) < 0)
+                    .toList();
+        }
+
+        private int gainBp(RegionId region, CdnId cdn) {
+            return plan.in(region).of(cdn) - base.orElseThrow().in(region).of(cdn);
         }
 
         /** The regions whose shares change. */
@@ -153,7 +182,7 @@ public final class Planner {
         if ((why == Why.FIRST) != situation.current().isEmpty()) {
             return Optional.empty();
         }
-        return switch (why) {
+        Optional<Proposal> proposed = switch (why) {
             case FIRST -> first(refused);
             case FAILOVER ->
                 leave(why, refused, Departures::failovers).or(() -> oneAnswer(why, refused, Target::unhealthy));
@@ -165,6 +194,7 @@ public final class Planner {
                         : oneAnswer(why, refused, any -> true);
             case RETURN -> towardsGoal.returned(refused);
         };
+        return given.current().equals(situation.current()) ? proposed : proposed.map(this::fromSplit);
     }
 
     /** What limits the last proposal, or why there is none, by region. */
@@ -253,7 +283,7 @@ public final class Planner {
         Allocation allocation = new Allocation(situation, limits, base);
         List<Allocation.Users> leaving = new ArrayList<>();
         for (RegionId region : situation.regions()) {
-            if (!situation.pinned(region) && !refused.regions().contains(region)) {
+            if (!situation.pinned(region)) {
                 departures.apply(new Departures(situation, region, refused)).forEach(departure -> {
                     departure.stays().ifPresent(text -> note(region, text));
                     leaving.add(departure.users());
@@ -393,5 +423,19 @@ public final class Planner {
                 ? one
                 : held.in(region));
         return Proposal.of(situation, why, held, new Plan(held.name(), answers), false);
+    }
+
+    /** The same moves, from the split that is still published: it ends only where users move, and the safety rules see that. */
+    private Proposal fromSplit(Proposal moves) {
+        Plan base = moves.base().orElseThrow();
+        Plan plan = moves.plan();
+        for (RegionId region : situation.regions()) {
+            Shares split = given.published().in(region);
+            if (given.removed(split).isEmpty()) {
+                base = base.with(region, split);
+                plan = moves.regions().contains(region) ? plan : plan.with(region, split);
+            }
+        }
+        return new Proposal(moves.why(), Optional.of(base), plan, moves.begins(), moves.early());
     }
 }

@@ -243,6 +243,11 @@ public record Situation(
         return Objects.requireNonNull(verdicts(region).get(cdn), "a verdict for every target");
     }
 
+    /** The verdicts in a region without those on sorry pages, which are always UNKNOWN. */
+    public Stream<Verdict> probedVerdicts(RegionId region) {
+        return probed(region).map(Target::verdict);
+    }
+
     public SortedMap<CdnId, Verdict> verdicts(RegionId region) {
         return Objects.requireNonNull(verdicts.get(region), "verdicts for every region");
     }

@@ -1,17 +1,21 @@
 package dev.trimtab.core.safety;
 
+import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.observe.Reading;
 import dev.trimtab.core.plan.Move;
+import dev.trimtab.core.plan.Plan;
 import dev.trimtab.core.spec.CdnKind;
 import dev.trimtab.core.spec.Fact;
 import dev.trimtab.core.spec.SafetyRuleSpec;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.Optional;
+import java.util.List;
 
 /**
- * A safety rule from the configuration. It blocks automation while the value of its fact is unknown. There are two exceptions
+ * A safety rule from the configuration. It judges each region whose shares change.
+ *
+ * <p>It blocks automation while the value of its fact is unknown. There are two exceptions
  * for an unknown load of an origin: a failover may still move users to other targets, and to the origin as well if a signal
  * has no value. The origin's capacity applies in any case.
  */
@@ -33,10 +37,17 @@ final class CustomRule {
                 && input.targets(CdnKind.ORIGIN).findAny().isEmpty()) {
             return rule.allows("no target of the name is an origin");
         }
-        return switch (new Facts(input).of(spec.fact(), spec.cdn())) {
-            case Facts.Value.NotKnown(String why) -> unknown(input, spec.subject() + " is unknown: " + why);
-            case Facts.Value.Range range -> known(input, range);
-        };
+        List<RuleResult> results = input.changedRegions().stream()
+                .map(region -> switch (value(input, input.wanted(), region)) {
+                    case Facts.Value.NotKnown(String why) -> unknown(input, spec.subject() + " is unknown: " + why);
+                    case Facts.Value.Known(long number) -> known(input, region, number);
+                })
+                .toList();
+        return results.stream().filter(RuleResult::holds).findFirst().orElse(results.getFirst());
+    }
+
+    private Facts.Value value(SafetyReview.Input input, Plan plan, RegionId region) {
+        return new Facts(input, plan, region).of(spec.fact(), spec.cdn());
     }
 
     private RuleResult unknown(SafetyReview.Input input, String why) {
@@ -73,17 +84,18 @@ final class CustomRule {
         return failover(input) && input.targets(CdnKind.ORIGIN).noneMatch(input::gains);
     }
 
-    private RuleResult known(SafetyReview.Input input, Facts.Value.Range range) {
-        String numbers = spec.subject() + " is " + spec.shown(shown(range)) + ", required "
+    private RuleResult known(SafetyReview.Input input, RegionId region, long number) {
+        String numbers = spec.subject() + " is " + spec.shown(number) + ", required "
                 + spec.bound().word() + " " + spec.shown(spec.limit());
-        if (!within(range)) {
-            return rule.holds(numbers);
+        if (!within(number, spec.limit())) {
+            return noWorse(input, region, number)
+                    ? rule.allows(numbers + "; this change does not make it worse")
+                    : rule.holds(numbers);
         }
         if (spec.lasting().isZero() || input.move() == Move.OPERATOR) {
             return rule.allows(numbers);
         }
-        Instant since = Optional.ofNullable(input.context().satisfiedSince().get(spec.id()))
-                .orElse(input.at());
+        Instant since = since(input, region);
         Duration trueFor = Duration.between(since, input.at());
         String lasting = numbers + ", true for " + trueFor.toSeconds() + " s of the required "
                 + spec.lasting().toSeconds() + " s";
@@ -95,18 +107,28 @@ final class CustomRule {
                                 + since.plus(spec.lasting()).truncatedTo(ChronoUnit.SECONDS));
     }
 
+    /** A share or load that is past the limit already, as after an override, could not return in steps otherwise. */
+    private boolean noWorse(SafetyReview.Input input, RegionId region, long number) {
+        return spec.fact().changesInSteps()
+                && input.current().isPresent()
+                && value(input, input.current().get(), region) instanceof Facts.Value.Known(long before)
+                && within(number, before);
+    }
+
     /** Whether the condition is true now, no matter for how long. */
-    boolean satisfied(SafetyReview.Input input) {
-        return new Facts(input).of(spec.fact(), spec.cdn()) instanceof Facts.Value.Range range && within(range);
+    boolean satisfied(SafetyReview.Input input, RegionId region) {
+        return value(input, input.wanted(), region) instanceof Facts.Value.Known(long number)
+                && within(number, spec.limit());
     }
 
-    private boolean within(Facts.Value.Range range) {
-        return spec.bound() == SafetyRuleSpec.Bound.AT_LEAST
-                ? range.low() >= spec.limit()
-                : range.high() <= spec.limit();
+    /** Since when a condition that is true now has been true. */
+    Instant since(SafetyReview.Input input, RegionId region) {
+        return input.context()
+                .satisfiedSince()
+                .getOrDefault(new SafetyContext.Condition(spec.id(), region), input.at());
     }
 
-    private long shown(Facts.Value.Range range) {
-        return spec.bound() == SafetyRuleSpec.Bound.AT_LEAST ? range.low() : range.high();
+    private boolean within(long number, long limit) {
+        return spec.bound() == SafetyRuleSpec.Bound.AT_LEAST ? number >= limit : number <= limit;
     }
 }

@@ -75,15 +75,16 @@ public final class Decider {
                     review(moves.base(), moves.plan(), moves.why().move()));
         }
 
-        /** An override counts only for the users that its own drain or pin moves. */
+        /** An override counts only for the users that its own drain or pin moves, so all who move need it. */
         private Set<String> overridden(Optional<Plan> before, Plan wanted) {
-            Set<String> rules = new HashSet<>();
-            wanted.shares()
-                    .forEach((region, shares) -> situation
+            List<Set<String>> each = wanted.shares().keySet().stream()
+                    .flatMap(region -> situation
                             .interventions()
-                            .moving(wanted.name(), region, before.map(plan -> plan.in(region)), shares)
-                            .forEach(one -> rules.addAll(one.claim().overridesRules())));
-            return rules;
+                            .overrides(wanted.name(), region, before.map(plan -> plan.in(region)), wanted.in(region)))
+                    .toList();
+            Set<String> common = new HashSet<>(each.isEmpty() ? Set.of() : each.getFirst());
+            each.forEach(common::retainAll);
+            return common;
         }
     }
 
@@ -314,40 +315,38 @@ public final class Decider {
         return hold(input.examine(moves)).isPresent();
     }
 
-    /** What to leave out when a rule holds the moves: the regions that it holds, or the target that it refuses. */
+    /** What to leave out when a rule holds the moves. If it holds no region alone, one of them waits for the next write. */
     private Planner.Refused refusing(Planner.Proposal moves, Planner.Refused refused) {
-        List<RegionId> regions = moves.regions();
         Planner.Refused next = refused;
-        if (regions.size() > 1) {
-            for (RegionId region : regions) {
-                if (holds(moves.in(region))) {
-                    next = next.with(region);
-                }
-            }
-            return next.equals(refused) ? refused.with(regions.getLast()) : next;
-        }
-        RegionId region = regions.getFirst();
-        for (CdnId cdn : gaining(moves, region)) {
-            Planner.Refused without = refused.with(region, cdn);
-            if (planner.propose(moves.why(), without)
-                    .filter(other -> !holds(other))
-                    .isPresent()) {
-                return without;
+        for (RegionId region : moves.regions()) {
+            if (holds(moves.in(region))) {
+                next = refusing(moves, region, next);
             }
         }
-        return refused.with(region);
+        return next.equals(refused) ? refused.with(moves.regions().getLast()) : next;
+    }
+
+    /** Within a region: some of the targets that users leave, or else those that they go to, or else everything. */
+    private Planner.Refused refusing(Planner.Proposal moves, RegionId region, Planner.Refused refused) {
+        List<CdnId> sources = moves.losing(region);
+        List<CdnId> held = heldAmong(sources, moves, region);
+        Planner.Refused next = held.equals(sources) ? refused : refused.with(region, held);
+        if (next.equals(refused)) {
+            next = refused.with(region, heldAmong(moves.gaining(region), moves, region));
+        }
+        return next.equals(refused) ? refused.with(region) : next;
+    }
+
+    /** The targets whose own moves are held; the last one if the moves are held only together. */
+    private List<CdnId> heldAmong(List<CdnId> targets, Planner.Proposal moves, RegionId region) {
+        List<CdnId> held = targets.stream()
+                .filter(cdn -> targets.size() == 1 || holds(moves.in(region, cdn)))
+                .toList();
+        return held.isEmpty() ? List.of(targets.getLast()) : held;
     }
 
     private static Optional<RuleResult> hold(List<RuleResult> results) {
         return results.stream().filter(RuleResult::holds).findFirst();
-    }
-
-    private static List<CdnId> gaining(Planner.Proposal moves, RegionId region) {
-        Shares before = moves.base().orElseThrow().in(region);
-        Shares after = moves.plan().in(region);
-        return after.bp().keySet().stream()
-                .filter(cdn -> after.of(cdn) > before.of(cdn))
-                .toList();
     }
 
     /** For example "default: edge-a 50 %, edge-b 50 % → edge-b 100 % (edge-a is unhealthy …)". */
@@ -441,11 +440,9 @@ public final class Decider {
     private RuleResult missing(String because) {
         NameSpec name = situation.name();
         int needed = name.quorum().reporting();
-        boolean reported = !situation.verdicts().isEmpty()
-                && situation.verdicts().values().stream()
-                        .flatMap(byCdn -> byCdn.values().stream())
-                        .filter(verdict -> name.target(verdict.target().cdn()).isPresent())
-                        .allMatch(verdict -> verdict.reporting() >= needed);
+        boolean reported = situation.regions().stream()
+                .flatMap(situation::probedVerdicts)
+                .allMatch(verdict -> verdict.reporting() >= needed);
         if (reported && planner.onlyExcludedWork()) {
             return TargetRules.NEVER_EMPTY.holds(because, "the end of a drain or a veto, or another healthy target");
         }

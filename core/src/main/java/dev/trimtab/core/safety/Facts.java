@@ -3,6 +3,7 @@ package dev.trimtab.core.safety;
 import dev.trimtab.core.health.Verdict;
 import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.RegionId;
+import dev.trimtab.core.name.Shares;
 import dev.trimtab.core.name.SteeredName;
 import dev.trimtab.core.observe.LoadSignals;
 import dev.trimtab.core.observe.Reading;
@@ -11,83 +12,81 @@ import dev.trimtab.core.spec.CdnKind;
 import dev.trimtab.core.spec.Fact;
 import java.time.Duration;
 import java.util.List;
-import java.util.LongSummaryStatistics;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import java.util.function.Predicate;
-import java.util.function.ToLongFunction;
 
-/** Calculates the values of {@link Fact}s. */
+/** Calculates the values of {@link Fact}s for a plan in one region. */
 final class Facts {
-    /** The value of a fact for one plan of one name. */
     sealed interface Value {
-        /** In the unit of the fact; from the lowest to the highest value when regions differ. */
-        record Range(long low, long high) implements Value {}
+        /** In the unit of the fact. */
+        record Known(long number) implements Value {}
 
-        /** The value is unknown. */
         record NotKnown(String why) implements Value {}
 
-        static Value of(long value) {
-            return new Range(value, value);
+        static Value of(long number) {
+            return new Known(number);
         }
     }
 
     private final SafetyReview.Input input;
+    private final Plan plan;
+    private final RegionId region;
 
-    Facts(SafetyReview.Input input) {
+    Facts(SafetyReview.Input input, Plan plan, RegionId region) {
         this.input = input;
+        this.plan = plan;
+        this.region = region;
     }
 
     Value of(Fact fact, Optional<CdnId> cdn) {
+        Shares shares = plan.in(region);
         return switch (fact) {
-            case EDGES_LIVE -> overRegions(region -> TargetRules.liveEdges(input, region, input.wanted()));
-            case TARGETS_HEALTHY -> verdicts(verdict -> verdict.state() == Verdict.State.HEALTHY);
-            case TARGETS_UNKNOWN -> verdicts(verdict -> verdict.state() == Verdict.State.UNKNOWN);
-            case NETWORKS_REPORTING -> networksReporting();
+            case EDGES_LIVE -> Value.of(TargetRules.liveEdges(input, region, plan));
+            case TARGETS_HEALTHY -> targets(Verdict.State.HEALTHY);
+            case TARGETS_UNKNOWN -> targets(Verdict.State.UNKNOWN);
+            case NETWORKS_REPORTING -> Value.of(networksReporting());
             case TELEMETRY_AGE -> telemetryAge();
-            case SHARE_OF ->
-                overRegions(region ->
-                        cdn.map(of -> input.wanted().in(region).of(of)).orElse(0));
-            case SHARE_MOVED -> overRegions(input::moved);
+            case SHARE_OF -> Value.of(shares.of(cdn.orElseThrow()));
+            case SHARE_MOVED -> Value.of(input.moved(region));
             case CHANGES_LAST_HOUR -> Value.of(input.changesWithinHour().size());
             case NAMES_CHANGING -> Value.of(namesChanging());
             case ORIGIN_SHARE ->
-                overRegions(region -> input.targets(CdnKind.ORIGIN)
-                        .mapToLong(input.wanted().in(region)::of)
-                        .sum());
+                Value.of(input.targets(CdnKind.ORIGIN).mapToLong(shares::of).sum());
             case ORIGIN_PROJECTED_SHARE -> projected();
             case ORIGIN_RPS -> originRps();
             case ORIGIN_PROJECTED_RPS -> projectedRps();
             case LEVERS_LOST -> Value.of(input.unwritableProviders().size());
             case TARGETS_OUT ->
-                overRegions(region -> input.name().targets().stream()
-                        .filter(target -> target.weight(region) > 0)
-                        .filter(target -> input.wanted().in(region).of(target.cdn()) == 0)
+                Value.of(input.name().targets().stream()
+                        .filter(target -> target.weight(region) > 0 && shares.of(target.cdn()) == 0)
                         .count());
         };
     }
 
-    private Value overRegions(ToLongFunction<RegionId> number) {
-        LongSummaryStatistics all =
-                input.wanted().shares().keySet().stream().mapToLong(number).summaryStatistics();
-        return new Value.Range(all.getMin(), all.getMax());
+    private Value targets(Verdict.State state) {
+        return Value.of(input.situation()
+                .probedVerdicts(region)
+                .filter(verdict -> verdict.state() == state)
+                .count());
     }
 
-    private Value verdicts(Predicate<Verdict> which) {
-        return overRegions(
-                region -> input.verdicts(region).values().stream().filter(which).count());
-    }
-
-    private Value networksReporting() {
-        return overRegions(region -> input.name().targets().stream()
-                .filter(target ->
-                        input.wanted().in(region).of(target.cdn()) > 0 || input.before(region, target.cdn()) > 0)
-                .mapToLong(target -> input.verdict(region, target.cdn())
-                        .map(Verdict::reporting)
-                        .orElse(0))
+    private int networksReporting() {
+        return input.situation()
+                .probedVerdicts(region)
+                .filter(verdict -> hasUsers(verdict.target().cdn()))
+                .mapToInt(Verdict::reporting)
                 .min()
-                .orElse(0));
+                // All users are on a sorry page. The rule's time runs while any target is seen.
+                .orElseGet(() -> input.situation()
+                        .probedVerdicts(region)
+                        .mapToInt(Verdict::reporting)
+                        .max()
+                        .orElse(0));
+    }
+
+    private boolean hasUsers(CdnId cdn) {
+        return plan.in(region).of(cdn) > 0 || input.before(region, cdn) > 0;
     }
 
     private int namesChanging() {
@@ -115,20 +114,20 @@ final class Facts {
         SortedSet<CdnId> unknown = new TreeSet<>(input.situation().limits().unknownCaches());
         // The signal of a CDN without users has no data, and none is needed.
         unknown.removeIf(cdn -> input.context().signals().of(cdn).hitRatio() instanceof Reading.Unknown
-                && input.wanted().shares().values().stream().allMatch(shares -> shares.of(cdn) == 0));
+                && plan.shares().values().stream().allMatch(shares -> shares.of(cdn) == 0));
         if (!unknown.isEmpty()) {
             return new Value.NotKnown(
                     "the cache hit ratio of " + unknown + " is unknown: configure `cache` or provide a load signal");
         }
-        return originLoad(input.wanted())
+        return originLoad(plan)
                 .<Value>map(Value::of)
                 .orElseGet(() -> new Value.NotKnown("no target of the name is an origin with a capacity limit"));
     }
 
     /** The highest load of an origin under a plan, in basis points of the demand that capacities are declared for. */
-    private Optional<Integer> originLoad(Plan plan) {
+    private Optional<Integer> originLoad(Plan shares) {
         return input.situation().limits().ofOrigins().stream()
-                .map(limit -> (int) Math.round(limit.load(plan)))
+                .map(limit -> (int) Math.round(limit.load(shares)))
                 .max(Integer::compare);
     }
 
@@ -152,12 +151,12 @@ final class Facts {
     private Value projectedRps() {
         Value present = originRps();
         Value planned = projected();
-        if (!(present instanceof Value.Range now) || !(planned instanceof Value.Range after)) {
+        if (!(present instanceof Value.Known now) || !(planned instanceof Value.Known after)) {
             return present instanceof Value.NotKnown ? present : planned;
         }
         int before = input.current().flatMap(this::originLoad).orElse(0);
         return before == 0
                 ? new Value.NotKnown("no published plan explains the present load of the origin")
-                : Value.of(Math.round((double) now.high() * after.high() / before));
+                : Value.of(Math.round((double) now.number() * after.number() / before));
     }
 }

@@ -2,6 +2,7 @@ package dev.trimtab.core.safety;
 
 import dev.trimtab.core.name.ImmutableMaps;
 import dev.trimtab.core.name.ProviderId;
+import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.observe.LoadSignals;
 import java.time.Instant;
 import java.util.Collections;
@@ -21,7 +22,7 @@ import java.util.TreeSet;
  *     too few networks report
  * @param deliveryProgress how many providers hold the last plan of the name; empty when there is no plan, or when this was not
  *     determined
- * @param satisfiedSince since when the condition of each custom rule is true, by rule id; without the rules whose
+ * @param satisfiedSince since when the condition of each custom rule is true, by region; without the rules whose
  *     condition is false
  */
 public record SafetyContext(
@@ -30,7 +31,7 @@ public record SafetyContext(
         SortedSet<ProviderId> unwritableProviders,
         Optional<Instant> evidenceAt,
         Optional<ProviderProgress> deliveryProgress,
-        SortedMap<String, Instant> satisfiedSince) {
+        SortedMap<Condition, Instant> satisfiedSince) {
     public static final SafetyContext NONE =
             of(LoadSignals.NONE, RecentFailovers.ALONE, new TreeSet<>(), Optional.empty());
 
@@ -62,7 +63,7 @@ public record SafetyContext(
                 signals, recentFailovers, unwritableProviders, evidenceAt, Optional.of(providers), satisfiedSince);
     }
 
-    public SafetyContext satisfied(SortedMap<String, Instant> since) {
+    public SafetyContext satisfied(SortedMap<Condition, Instant> since) {
         return since.isEmpty() && satisfiedSince.isEmpty()
                 ? this
                 : new SafetyContext(signals, recentFailovers, unwritableProviders, evidenceAt, deliveryProgress, since);
@@ -75,4 +76,12 @@ public record SafetyContext(
      * @param able providers that can hold it; providers with foreign records at the name do not count
      */
     public record ProviderProgress(int holding, int able) {}
+
+    /** The condition of a custom rule in one region. */
+    public record Condition(String rule, RegionId region) implements Comparable<Condition> {
+        @Override
+        public int compareTo(Condition other) {
+            return rule.equals(other.rule) ? region.compareTo(other.region) : rule.compareTo(other.rule);
+        }
+    }
 }

@@ -7,6 +7,7 @@ import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.plan.Move;
 import dev.trimtab.core.plan.Plan;
 import dev.trimtab.core.plan.Situation;
+import dev.trimtab.core.safety.SafetyContext.Condition;
 import dev.trimtab.core.spec.CdnKind;
 import dev.trimtab.core.spec.NameSpec;
 import dev.trimtab.core.spec.SafetyRuleSpec;
@@ -112,6 +113,14 @@ public final class SafetyReview {
                     .anyMatch(region -> wanted.in(region).of(cdn) > before(region, cdn));
         }
 
+        /** The regions whose shares change; all regions if there is none. */
+        List<RegionId> changedRegions() {
+            List<RegionId> all = List.copyOf(wanted.shares().keySet());
+            List<RegionId> changed =
+                    all.stream().filter(region -> moved(region) > 0).toList();
+            return changed.isEmpty() ? all : changed;
+        }
+
         /** The regions in which a CDN loses share. */
         Stream<RegionId> regionsLeaving(CdnId cdn) {
             return wanted.shares().keySet().stream()
@@ -196,11 +205,14 @@ public final class SafetyReview {
      * Since when the condition of each custom rule with a required time is true. Rules whose condition is false or
      * unknown are left out, so their time starts again.
      */
-    public static SortedMap<String, Instant> satisfied(Input input) {
-        TreeMap<String, Instant> since = new TreeMap<>();
+    public static SortedMap<Condition, Instant> satisfied(Input input) {
+        TreeMap<Condition, Instant> since = new TreeMap<>();
         for (SafetyRuleSpec own : input.spec().safetyRules()) {
-            if (!own.lasting().isZero() && new CustomRule(own).satisfied(input)) {
-                since.put(own.id(), input.context().satisfiedSince().getOrDefault(own.id(), input.at()));
+            CustomRule rule = new CustomRule(own);
+            for (RegionId region : input.situation().regions()) {
+                if (!own.lasting().isZero() && rule.satisfied(input, region)) {
+                    since.put(new Condition(own.id(), region), rule.since(input, region));
+                }
             }
         }
         return since;

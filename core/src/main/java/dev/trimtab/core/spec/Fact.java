@@ -6,7 +6,7 @@ import java.util.Optional;
 
 /**
  * The values that an operator's own safety rule can limit. Each is a number about one plan of one name at the time of
- * the decision. If regions differ, {@code atLeast} applies to the lowest value and {@code atMost} to the highest.
+ * the decision, in one region.
  */
 public enum Fact {
     EDGES_LIVE("edges.live", Unit.COUNT, Of.NOTHING, "edges that the plan gives share and whose verdict is usable"),
@@ -112,6 +112,14 @@ public enum Fact {
     /** Whether the value depends on the load of an origin, which may be unknown for long or for ever. */
     public boolean ofOriginLoad() {
         return needsSignal() || this == ORIGIN_PROJECTED_SHARE;
+    }
+
+    /** Whether the value is a share or a load, which steps change a little at a time. */
+    public boolean changesInSteps() {
+        return this == SHARE_OF
+                || this == ORIGIN_SHARE
+                || this == ORIGIN_PROJECTED_SHARE
+                || this == ORIGIN_PROJECTED_RPS;
     }
 
     /** Description for the reference page. */

@@ -25,6 +25,7 @@ import dev.trimtab.core.safety.SafetyContext;
 import dev.trimtab.core.spec.CdnKind;
 import dev.trimtab.core.spec.CdnSpec;
 import dev.trimtab.core.spec.NameSpec;
+import dev.trimtab.core.spec.SafetyRuleSpec;
 import dev.trimtab.core.spec.Spec;
 import dev.trimtab.core.spec.TargetSpec;
 import java.time.Duration;
@@ -54,6 +55,7 @@ final class PlanBench {
     final TreeMap<CdnId, Integer> weights = new TreeMap<>();
     final TreeMap<RegionId, SortedMap<CdnId, Verdict>> verdicts = new TreeMap<>();
     final TreeMap<CdnId, Double> hits = new TreeMap<>();
+    final List<SafetyRuleSpec> rules = new ArrayList<>();
     final List<Move> moves = new ArrayList<>();
     private final List<RegionId> regions;
     private final TreeMap<RegionId, Integer> users = new TreeMap<>();
@@ -145,7 +147,7 @@ final class PlanBench {
                                 state,
                                 now,
                                 Optional.empty(),
-                                3,
+                                state == Verdict.State.UNKNOWN ? 0 : 3,
                                 3,
                                 List.of(),
                                 state + ": " + fails,
@@ -288,7 +290,8 @@ final class PlanBench {
     }
 
     private Spec spec(NameSpec planned) {
-        SpecBuilder spec = Specs.empty().cdns(cdns.values()).names(List.of(planned));
+        SpecBuilder spec =
+                Specs.empty().cdns(cdns.values()).names(List.of(planned)).safetyRules(rules);
         users.forEach(spec::region);
         return spec.build();
     }

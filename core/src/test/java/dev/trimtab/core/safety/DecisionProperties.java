@@ -25,7 +25,9 @@ import dev.trimtab.core.plan.TargetState;
 import dev.trimtab.core.plan.TargetStates;
 import dev.trimtab.core.plan.Why;
 import dev.trimtab.core.spec.CdnKind;
+import dev.trimtab.core.spec.Fact;
 import dev.trimtab.core.spec.NameSpec;
+import dev.trimtab.core.spec.SafetyRuleSpec;
 import dev.trimtab.seeds.Seeds;
 import java.time.Duration;
 import java.time.Instant;
@@ -41,7 +43,7 @@ import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
-/** What holds for every decision, whatever the health, states, capacities, drains and pins are. */
+/** What holds for every decision, whatever the health, states, capacities, rules, drains and pins are. */
 class DecisionProperties {
     private static final Instant T0 = Instant.parse("2026-11-24T10:00:00Z");
     private static final SteeredName NAME = SteeredName.of("www.steer.example.com");
@@ -87,6 +89,50 @@ class DecisionProperties {
 
             assertThat(settled(calm, Optional.empty()).current().orElseThrow().in(EU))
                     .isEqualTo(configured);
+        });
+    }
+
+    @Test
+    void a_region_fails_over_as_if_it_was_alone_whatever_rules_hold_in_another() {
+        AtomicInteger failovers = new AtomicInteger();
+        Seeds.forAll(1_000, random -> {
+            Situation both = situation(random, false);
+            Shares before = both.current().orElseThrow().in(RegionId.DEFAULT);
+            Decision alone = decide(with(
+                            both,
+                            List.of(RegionId.DEFAULT),
+                            both.name(),
+                            new TreeMap<>(Map.of(RegionId.DEFAULT, both.verdicts(RegionId.DEFAULT))),
+                            Interventions.NONE,
+                            new Plan(NAME, new TreeMap<>(Map.of(RegionId.DEFAULT, before))),
+                            both.targetStates()))
+                    .decision();
+            if (alone.writes() && alone.move() == Move.ESCAPE) {
+                failovers.incrementAndGet();
+                Decision together = decide(both).decision();
+
+                assertThat(together.writes()).as(together.because()).isTrue();
+                assertThat(together.wanted().orElseThrow().in(RegionId.DEFAULT))
+                        .isEqualTo(alone.wanted().orElseThrow().in(RegionId.DEFAULT));
+            }
+        });
+        assertThat(failovers.get()).isGreaterThan(200);
+    }
+
+    @Test
+    void no_share_rises_above_the_limit_of_a_rule() {
+        Seeds.forAll(500, random -> {
+            Situation before = situation(random, true);
+            Plan after = settled(before, Optional.empty()).current().orElseThrow();
+
+            for (SafetyRuleSpec rule : before.spec().safetyRules()) {
+                rule.cdn()
+                        .ifPresent(cdn -> REGIONS.forEach(
+                                region -> assertThat((long) after.in(region).of(cdn))
+                                        .isLessThanOrEqualTo(Math.max(
+                                                rule.limit(),
+                                                before.published().in(region).of(cdn)))));
+            }
         });
     }
 
@@ -250,7 +296,7 @@ class DecisionProperties {
             shares.put(region, Shares.inProportion(held));
         }
         return new Situation(
-                        spec.name(name).build(),
+                        spec.name(name).safetyRules(rules(random, cdns)).build(),
                         name.build(),
                         REGIONS,
                         verdicts,
@@ -263,6 +309,23 @@ class DecisionProperties {
                         new TreeMap<>(),
                         T0)
                 .withPresentStates();
+    }
+
+    private static List<SafetyRuleSpec> rules(SplittableRandom random, List<CdnId> cdns) {
+        List<SafetyRuleSpec> rules = new ArrayList<>();
+        for (int left = random.nextInt(3); left > 0; left--) {
+            Fact fact = List.of(Fact.SHARE_OF, Fact.SHARE_MOVED, Fact.ORIGIN_SHARE, Fact.EDGES_LIVE)
+                    .get(random.nextInt(4));
+            boolean count = fact == Fact.EDGES_LIVE;
+            rules.add(new SafetyRuleSpec(
+                    "rule-" + left,
+                    fact,
+                    Optional.of(cdns.get(random.nextInt(cdns.size()))).filter(any -> fact == Fact.SHARE_OF),
+                    count ? SafetyRuleSpec.Bound.AT_LEAST : SafetyRuleSpec.Bound.AT_MOST,
+                    count ? random.nextInt(1, 3) : random.nextInt(1_000, 9_000),
+                    Duration.ZERO));
+        }
+        return rules;
     }
 
     private static Interventions interventions(SplittableRandom random, List<CdnId> cdns) {

@@ -11,6 +11,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.trimtab.builder.Specs;
 import dev.trimtab.core.health.Verdict;
 import dev.trimtab.core.name.CdnId;
+import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.name.SteeredName;
 import dev.trimtab.core.observe.LoadSignals;
 import dev.trimtab.core.observe.Reading;
@@ -59,9 +60,10 @@ class OwnRulesTest {
             assertThat(held(rule(fact, Bound.AT_MOST, value)))
                     .as("%s <= %s", fact, value)
                     .isFalse();
+            // Shares and loads rise in this failover, so they come closer to such a limit.
             assertThat(held(rule(fact, Bound.AT_LEAST, value + 1)))
                     .as("%s > %s", fact, value)
-                    .isTrue();
+                    .isEqualTo(!fact.changesInSteps());
             if (value > 0) {
                 assertThat(held(rule(fact, Bound.AT_MOST, value - 1)))
                         .as("%s < %s", fact, value)
@@ -162,18 +164,37 @@ class OwnRulesTest {
         RuleBench bench = bench();
         bench.own.add(new SafetyRuleSpec(
                 "steady", Fact.NETWORKS_REPORTING, Optional.empty(), Bound.AT_LEAST, 3, Duration.ofMinutes(5)));
-        assertThat(SafetyReview.satisfied(bench.input())).containsExactly(Map.entry("steady", NOW));
+        SafetyContext.Condition steady = new SafetyContext.Condition("steady", RegionId.DEFAULT);
+        assertThat(SafetyReview.satisfied(bench.input())).containsExactly(Map.entry(steady, NOW));
 
-        bench.satisfiedSince.put("steady", NOW.minus(Duration.ofMinutes(4)));
+        bench.satisfiedSince.put(steady, NOW.minus(Duration.ofMinutes(4)));
         assertThat(bench.hold().reason()).contains("true for 240 s of the required 300 s");
         assertThat(bench.hold().lifts()).contains("2026-11-24T10:01:00Z");
 
-        bench.satisfiedSince.put("steady", NOW.minus(Duration.ofMinutes(5)));
+        bench.satisfiedSince.put(steady, NOW.minus(Duration.ofMinutes(5)));
         assertThat(bench.heldBy()).isEmpty();
-        assertThat(SafetyReview.satisfied(bench.input())).containsKey("steady");
+        assertThat(SafetyReview.satisfied(bench.input())).containsKey(steady);
 
         bench.says(B, Verdict.State.UNKNOWN);
         assertThat(SafetyReview.satisfied(bench.input())).isEmpty();
+    }
+
+    @Test
+    void the_time_of_a_rule_runs_in_each_region() {
+        RuleBench bench = bench();
+        bench.own.add(new SafetyRuleSpec(
+                "steady", Fact.NETWORKS_REPORTING, Optional.empty(), Bound.AT_LEAST, 3, Duration.ofMinutes(5)));
+        List.of(A, B, ORIGIN).forEach(cdn -> bench.says(new RegionId("eu"), cdn, Verdict.State.UNKNOWN));
+
+        assertThat(SafetyReview.satisfied(bench.input()))
+                .containsOnlyKeys(new SafetyContext.Condition("steady", RegionId.DEFAULT));
+    }
+
+    @Test
+    void a_share_below_its_minimum_does_not_fall_further() {
+        assertThat(held(new SafetyRuleSpec(
+                        "mine", Fact.SHARE_OF, Optional.of(A), Bound.AT_LEAST, 6_000, Duration.ZERO)))
+                .isTrue();
     }
 
     @Test

@@ -16,6 +16,7 @@ import dev.trimtab.core.plan.Plan;
 import dev.trimtab.core.plan.ShareDivision;
 import dev.trimtab.core.plan.Situation;
 import dev.trimtab.core.plan.TargetStates;
+import dev.trimtab.core.safety.SafetyContext.Condition;
 import dev.trimtab.core.safety.SafetyContext.ProviderProgress;
 import dev.trimtab.core.spec.CdnSpec;
 import dev.trimtab.core.spec.NameSpec;
@@ -51,7 +52,7 @@ public final class RuleBench {
     public final Set<String> overridden = new TreeSet<>();
     public final TreeSet<ProviderId> lost = new TreeSet<>();
     public final List<SafetyRuleSpec> own = new ArrayList<>();
-    public final TreeMap<String, Instant> satisfiedSince = new TreeMap<>();
+    public final TreeMap<Condition, Instant> satisfiedSince = new TreeMap<>();
     public Optional<Plan> current;
     public Plan wanted;
     public Move move = Move.ESCAPE;
