@@ -17,6 +17,9 @@ final class FaultAttributor {
 
     private static final double OVER_ORIGIN = 0.2;
 
+    /** Probability that an edge fails so much more often than another one by chance. */
+    private static final double OWN_FAULT_ALPHA = 0.01;
+
     /** An origin has recovered after this many times as many passed probes as its two newest ones. */
     private static final int RECOVERED_FACTOR = 4;
 
@@ -88,7 +91,11 @@ final class FaultAttributor {
     }
 
     private Finding edge(TargetEvaluation edge) {
-        if (originAtFault(edge)) {
+        if (originAtFault(edge) && !downBesideOthers(edge)) {
+            if (edge.state().usable() && edges.stream().anyMatch(this::downBesideOthers)) {
+                // It stays usable, because it serves the users of the other edge better.
+                return new Finding(edge.state(), Attribution.ORIGIN, originReason(edge));
+            }
             return allFailBelowHttp()
                     ? new Finding(Verdict.State.ORIGIN_FAULT, Attribution.OURSELVES, allTargetsFailReason())
                     : new Finding(Verdict.State.ORIGIN_FAULT, Attribution.ORIGIN, originReason(edge));
@@ -128,6 +135,21 @@ final class FaultAttributor {
             return true;
         }
         return onlyCacheMissesFail();
+    }
+
+    /** Whether an edge is down, and certainly fails more than twice as often as another with the same origin. */
+    private boolean downBesideOthers(TargetEvaluation edge) {
+        Evidence own = edge.evidence();
+        return edge.state() == Verdict.State.UNHEALTHY
+                && own.last().failed() == own.last().probes()
+                && own.present().ratio() >= STILL_FAILING_RATIO
+                && edges.stream()
+                        .filter(other -> other.state().usable())
+                        .map(TargetEvaluation::evidence)
+                        .mapToDouble(other -> 2
+                                * Math.max(
+                                        other.present().ratio(), other.window().ratio()))
+                        .anyMatch(twice -> twice < 1 && own.present().exceeds(twice, OWN_FAULT_ALPHA));
     }
 
     private boolean onlyCacheMissesFail() {

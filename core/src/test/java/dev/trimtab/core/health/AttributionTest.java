@@ -71,6 +71,23 @@ class AttributionTest {
     }
 
     @Test
+    void a_partial_fault_of_the_origin_does_not_explain_a_dead_edge_and_leaves_the_other_usable() {
+        Scene pages = new Scene(
+                new SplittableRandom(1), OFTEN, Scene.networks(6), ProbeKind.APPLICATION, ProbeKind.ORIGIN_BEHIND);
+        pages.run(MINUTE.multipliedBy(5));
+        pages.faults = (v, cdn, kind) -> Fault.of(0.25, FailureClass.STATUS);
+        pages.run(MINUTE.multipliedBy(10));
+        assertThat(pages.of(B).state()).isEqualTo(Verdict.State.ORIGIN_FAULT);
+
+        pages.faults = (v, cdn, kind) -> Fault.of(cdn.equals(A) ? 1 : 0.25, FailureClass.STATUS);
+        pages.run(MINUTE);
+
+        assertThat(pages.of(A).state()).isEqualTo(Verdict.State.UNHEALTHY);
+        assertThat(pages.of(B).state()).isEqualTo(Verdict.State.DEGRADED);
+        assertThat(pages.of(B).attribution()).isEqualTo(Attribution.ORIGIN);
+    }
+
+    @Test
     void a_failing_origin_behind_two_edges_is_an_origin_fault_at_the_first_probe() {
         after((v, cdn, kind) -> cached(kind) || dns(kind) ? Fault.NONE : Fault.of(0.75, FailureClass.STATUS), 4);
         is(A, Verdict.State.ORIGIN_FAULT, Attribution.ORIGIN);
