@@ -11,6 +11,7 @@ import dev.trimtab.core.spec.Spec;
 import dev.trimtab.core.spec.TargetSpec;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -38,7 +39,7 @@ import java.util.stream.Collectors;
  * checks an operator's pin.
  */
 public final class CapacityLimits {
-    /** The first step of a return may use the headroom of an origin up to this size: it warms the cache for the later steps. */
+    /** The first step to a cold CDN may use the headroom of an origin up to this size: it warms the cache for the later steps. */
     public static final int TRICKLE_BP = 100;
 
     /** New share is given only up to this part of a limit. */
@@ -127,6 +128,8 @@ public final class CapacityLimits {
             cdns.add(situation.spec().cdn(target.cdn()));
             origins += cdns.getLast().kind() == CdnKind.ORIGIN ? 1 : 0;
         }
+        // Of two limits that bind equally, the first counts. The order in the file must not decide that.
+        cdns.sort(Comparator.comparing(CdnSpec::id));
         TreeMap<RegionId, SortedMap<CdnId, Double>> misses = new TreeMap<>();
         // With several origins, cache misses cannot be assigned to one of them.
         if (origins == 1) {
@@ -290,7 +293,7 @@ public final class CapacityLimits {
          * not cause a write every minute.
          */
         LASTING,
-        /** With the headroom of the origin: for the first percent of a return, which warms the cache. */
+        /** With the headroom of the origin: for the first percent of a return or failover, which warms the cache. */
         HEADROOM
     }
 
@@ -338,11 +341,11 @@ public final class CapacityLimits {
             return List.of(users);
         }
         List<SortedMap<RegionId, Double>> each = new ArrayList<>();
-        regions.forEach(region -> each.add(new TreeMap<>(Map.of(region, 1.0))));
+        new TreeSet<>(regions).forEach(region -> each.add(new TreeMap<>(Map.of(region, 1.0))));
         return each;
     }
 
-    /** The part of each CDN's requests in a region that goes to the origin. */
+    /** The part of each CDN's requests in a region that goes to the origin. A dead CDN counts: it may recover at any moment. */
     private SortedMap<CdnId, Double> misses(RegionId region) {
         TreeMap<CdnId, Double> misses = new TreeMap<>();
         for (TargetSpec target : situation.name().targets()) {

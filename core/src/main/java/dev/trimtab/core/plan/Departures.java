@@ -13,12 +13,14 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -43,9 +45,6 @@ final class Departures {
      * move in three writes instead of five.
      */
     private static final int STEP_TIMES = 2;
-
-    /** The rank of an edge that gets users only after an origin. */
-    private static final int LAST = 4;
 
     private final Situation situation;
     private final RegionId region;
@@ -87,7 +86,11 @@ final class Departures {
     List<Departure> failovers() {
         return each(from -> {
             if (from.sorryPage()) {
-                return leave(from, from.heldBp(), ranked(Departures::mostlyWorks), Optional::empty);
+                return leave(
+                        from,
+                        from.heldBp(),
+                        ranked(Departures::mostlyWorks, to -> to.in() || (to.healthy() && to.rested())),
+                        Optional::empty);
             }
             if (from.is(Verdict.State.ORIGIN_FAULT)) {
                 return leave(from, from.heldBp(), ranked(page -> sorryPageDue(page, from.verdict())), Optional::empty);
@@ -412,37 +415,59 @@ final class Departures {
 
     // ---- the order of targets
 
-    /**
-     * Targets that may take users, the best first: those with users by their weights, standbys, recovered edges that
-     * users have not returned to yet, an origin, and the sorry page last.
-     */
+    /** The order in which targets get users. */
+    private enum Rank {
+        /** Only these share users by their weights. */
+        IN_USE,
+        STANDBY,
+        /** A healthy edge that users have not returned to yet. */
+        RECOVERED,
+        /** An edge that users have left, and that is only slow now. */
+        SLOW,
+        ORIGIN,
+        /** An edge that users have left and that is not healthy, or one that ends or is drained. */
+        DOUBTFUL,
+        SORRY_PAGE
+    }
+
+    /** Targets that may take users, in groups, the best first. */
     List<List<CdnId>> ranked(Predicate<Target> may) {
         return ranked(may, to -> to.in() || (to.returning() && to.healthy()));
     }
 
     private List<List<CdnId>> ranked(Predicate<Target> may, Predicate<Target> inUse) {
-        TreeMap<Integer, List<CdnId>> groups = new TreeMap<>();
-        targets()
+        Map<Rank, List<CdnId>> byRank = targets()
                 .filter(may)
                 .filter(to -> !refused.refuses(to) && to.barred().isEmpty() && (!to.drained() || to.lastResort()))
-                .forEach(to -> {
-                    int rank = to.drained() ? LAST : rank(to, inUse.test(to) && !to.ending());
-                    // Only the first rank is divided by weight.
-                    int place = rank == 0 ? 0 : situation.name().fallbackOrder().indexOf(to.cdn());
-                    groups.computeIfAbsent(rank * situation.name().targets().size() + place, added -> new ArrayList<>())
-                            .add(to.cdn());
-                });
-        return List.copyOf(groups.values());
+                .collect(Collectors.groupingBy(
+                        to -> rank(to, inUse.test(to) && !to.ending()),
+                        TreeMap::new,
+                        Collectors.mapping(Target::cdn, Collectors.toList())));
+        List<List<CdnId>> groups = new ArrayList<>();
+        byRank.forEach((rank, cdns) -> {
+            if (rank == Rank.IN_USE) {
+                groups.add(cdns);
+            } else {
+                situation.name().fallbackOrder().stream()
+                        .filter(cdns::contains)
+                        .forEach(cdn -> groups.add(List.of(cdn)));
+            }
+        });
+        return groups;
     }
 
-    private static int rank(Target to, boolean in) {
+    private static Rank rank(Target to, boolean in) {
+        if (to.drained() || (to.edge() && to.ending())) {
+            return Rank.DOUBTFUL;
+        }
         if (in && to.weight() > 0 && !to.sorryPage()) {
-            return 0;
+            return Rank.IN_USE;
         }
         return switch (to.spec().kind()) {
-            case EDGE -> in ? 1 : to.healthy() && !to.ending() ? 2 : LAST;
-            case ORIGIN -> 3;
-            case STATIC -> LAST + 1;
+            case EDGE ->
+                in ? Rank.STANDBY : to.healthy() ? Rank.RECOVERED : to.returns().onlySlow() ? Rank.SLOW : Rank.DOUBTFUL;
+            case ORIGIN -> Rank.ORIGIN;
+            case STATIC -> Rank.SORRY_PAGE;
         };
     }
 

@@ -66,12 +66,9 @@ final class GoalMoves {
         if (!without.sameSharesAs(same)) {
             return removed(same, without);
         }
-        // While users of a target are away, the shares of the others follow with its return. It may have too many
-        // itself: after a pin.
         boolean returning = returning();
         ToIntFunction<Target> most = to -> refused.refuses(to) || returning ? 0 : Math.min(mayGain(to), trustedBp(to));
-        Plan byWeight =
-                goal().from(same, Shares.WHOLE, most, from -> from.usable() && !(from.in() && away(from.region())));
+        Plan byWeight = goal().from(same, Shares.WHOLE, most, from -> from.usable() && !awaitsReturn(from));
         noteSignals();
         double part = part(same, byWeight);
         Plan weighted = same.toward(byWeight, part);
@@ -125,9 +122,16 @@ final class GoalMoves {
                         .ifPresent(why -> notes.accept(to.region(), to + " gets no more users because " + why)));
     }
 
-    /** Whether there is a target to which users may come back later. */
-    private boolean away(RegionId region) {
-        return situation.probed(region).anyMatch(target -> !target.in() && !target.ending() && !target.unhealthy());
+    /**
+     * Whether a target keeps its extra users for one that they will return to, so that they move only once. The goal has no share
+     * for a target that fails, is drained or ends. An origin or a standby keeps nobody.
+     */
+    private boolean awaitsReturn(Target from) {
+        return from.in()
+                && !from.standsIn()
+                && situation
+                        .probed(from.region())
+                        .anyMatch(away -> !away.in() && away.weight() > 0 && !away.ending() && !away.leaving());
     }
 
     /** Targets above their limits give up as many users as they must, as far as others have room for them. */
@@ -414,8 +418,13 @@ final class GoalMoves {
     boolean complete(RegionId region, CdnId cdn) {
         Target target = situation.target(region, cdn);
         // A target with weight has no goal while others use all of its capacity.
-        boolean back = target.heldBp() > 0 || target.weight() == 0 || situation.oneAnswer();
+        // With one answer it may still get the users, until they have reached the target that they should have.
+        boolean back = target.heldBp() > 0 || target.weight() == 0 || (situation.oneAnswer() && arrived(region));
         return back && target.heldBp() + ROUNDING_BP >= target.shareIn(goal().plan());
+    }
+
+    private boolean arrived(RegionId region) {
+        return situation.published().in(region).equals(goal().plan().in(region));
     }
 
     // ---- room for others

@@ -75,7 +75,8 @@ public final class PlanReasons {
                     + verdict.cause().map(FailureClass::word).orElse("failing") + "): " + verdict.reason());
         }
         return !target.usable() && (share > 0 || target.weight() > 0)
-                ? Optional.of(target + " keeps " + Shares.percent(share) + ": " + verdict.reason())
+                ? Optional.of(target + (share == target.heldBp() ? " keeps " : " gets ") + Shares.percent(share) + ": "
+                        + verdict.reason())
                 : Optional.empty();
     }
 

@@ -302,6 +302,12 @@ public final class Planner {
                         allocation,
                         allocation.moveWithRoom(
                                 leaving, (region, limit) -> towardsGoal.elsewhere(refused, region, limit, recovered)));
+        if (why == Why.FAILOVER && !left.isEmpty() && base.moved(allocation.plan()) < MOVE_MIN_BP) {
+            Optional<Proposal> warming = warming(base, left);
+            if (warming.isPresent()) {
+                return warming;
+            }
+        }
         if (why == Why.RELIEF) {
             leaving.stream().filter(users -> !left.contains(users)).forEach(users -> {
                 CdnId from = users.from().orElseThrow();
@@ -342,6 +348,29 @@ public final class Planner {
                 ? forApproval(base, allocation.plan(), leaving, left)
                 : allocation.plan();
         return Proposal.of(situation, why, base, plan, false).map(moves -> moves.withEarly(early));
+    }
+
+    /** The first percent for a cold cache, from the origin's headroom. Without users it would never warm up for the others. */
+    private Optional<Proposal> warming(Plan base, List<Allocation.Users> waiting) {
+        Plan plan = base;
+        for (Allocation.Users users : waiting) {
+            RegionId region = users.region();
+            for (CdnId cold : users.to().stream().flatMap(List::stream).toList()) {
+                if (situation.target(region, cold).cold() && plan.in(region).equals(base.in(region))) {
+                    Allocation more = new Allocation(situation, limits, plan).with(CapacityLimits.Use.HEADROOM);
+                    Allocation.Users few = new Allocation.Users(
+                            region, users.from(), CapacityLimits.TRICKLE_BP, List.of(List.of(cold)));
+                    if (users.bp() >= few.bp() && more.move(List.of(few)).isEmpty()) {
+                        plan = more.plan();
+                        note(
+                                region,
+                                "the origin is at its limit: the other users follow when the cache of " + cold
+                                        + " is warm");
+                    }
+                }
+            }
+        }
+        return Proposal.of(situation, Why.FAILOVER, base, plan, false);
     }
 
     /** Moves that a limit shortens go in whole parts. In regions with room for all who leave, all of them go. */

@@ -113,11 +113,11 @@ final class ReturnConditions {
         return evidence.fresh().exceeds(evidence.cleanLimit(), alpha);
     }
 
-    /** Whether part of the requests fails at every target that serves users, and fewer would fail at this one. */
+    /** Whether part of the requests fails at every other target that serves users, and fewer would fail at this one. */
     private boolean othersAreWorse() {
         List<Target> serving = situation
                 .targets(target.region())
-                .filter(other -> other.heldBp() > 0)
+                .filter(other -> other.heldBp() > 0 && !other.cdn().equals(target.cdn()))
                 .toList();
         return !serving.isEmpty()
                 && serving.stream()
@@ -126,17 +126,20 @@ final class ReturnConditions {
     }
 
     /**
-     * Whether the CDN may take users of one that fails partly: after its hold-down, or when it has worked for as long and is only
-     * slow. A slow CDN never completes a hold-down, but its answers are better than errors.
+     * Whether the CDN may take users of one that fails partly: after its hold-down, or when it has been usable for as long and
+     * fails less. A CDN that is slow or has a few errors never completes a hold-down, but serves users better all the same.
      */
     boolean mayRelieve(Target from) {
         Verdict verdict = target.verdict();
         Duration holdDown = target.standing().relapses().holdDown(failback, situation.now());
         return target.rested()
-                || (verdict.slowOnly()
-                        && !fails(CLEAN_ALPHA)
-                        && situation.reached(verdict.sameUseSince().plus(holdDown))
+                || (situation.reached(verdict.sameUseSince().plus(holdDown))
                         && TargetComparison.likelyGain(from.verdict(), verdict));
+    }
+
+    /** Whether the CDN is slow, but no more requests fail than normal. */
+    boolean onlySlow() {
+        return target.verdict().slowOnly() && !fails(CLEAN_ALPHA);
     }
 
     /** Whether health and latency of the CDN allow more users. */
@@ -192,8 +195,9 @@ final class ReturnConditions {
     }
 
     private String missing(TargetState.Eased eased) {
-        return ": " + target.verdict().reason()
-                + eased.returnsAt().map(at -> ", until " + holdDownEnd(at)).orElse("")
+        return eased.returnsAt()
+                        .map(at -> " until " + holdDownEnd(at))
+                        .orElseGet(() -> ": " + target.verdict().reason())
                 + (over(eased) ? missingSignal() : "");
     }
 

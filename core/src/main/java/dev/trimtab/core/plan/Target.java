@@ -53,6 +53,11 @@ record Target(Situation situation, RegionId region, CdnId cdn) {
         return weight() == 0 && heldBp() > spec().warmBp();
     }
 
+    /** Whether it is an edge with too few users to keep its cache warm. */
+    boolean cold() {
+        return edge() && spec().cache().isPresent() && heldBp() < StateWithRelapses.Cache.IN_USE_BP;
+    }
+
     Verdict verdict() {
         return situation.verdict(region, cdn);
     }
@@ -115,7 +120,7 @@ record Target(Situation situation, RegionId region, CdnId cdn) {
     }
 
     /**
-     * Whether it is drained, but may keep or get users as a last resort: every drain of it allows that, it is healthy,
+     * Whether it is drained, but may keep or get users as a last resort: every drain of it allows that, it works,
      * and every edge that is not drained is unhealthy, one of them only since the drain began. The operator knew about
      * those that were unhealthy before.
      */
@@ -131,7 +136,7 @@ record Target(Situation situation, RegionId region, CdnId cdn) {
                 .toList();
         return !drains.isEmpty()
                 && drains.stream().allMatch(Intervention.Drain::lastResort)
-                && healthy()
+                && usable()
                 && others.stream().allMatch(Target::unhealthy)
                 && others.stream()
                         .anyMatch(other -> !situation.targetStates().failedBefore(other.verdict(), drains.getFirst()));

@@ -66,7 +66,7 @@ public final class TargetMemory {
             return standing.with(new TargetState.Drained(drain.get().id(), outDuringDrain(target)));
         }
         int after = afterBp(target);
-        if (target.unhealthy() && (after == 0 || loses(target, Why.FAILOVER))) {
+        if (target.unhealthy() && (gainsLater(target) || loses(target, Why.FAILOVER))) {
             return sameFault(target)
                     ? standing.with(noted(target, (TargetState.Out) standing.state()))
                     : failed(target);
@@ -87,6 +87,13 @@ public final class TargetMemory {
             case TargetState.Returning returning -> back(target, returning);
             case TargetState.Drained drained -> standing;
         };
+    }
+
+    /** Whether it has fewer users than it gets later. A fault then needs a hold-down, even if no users leave. */
+    private boolean gainsLater(Target target) {
+        return afterBp(target) == 0
+                || target.returning()
+                || (situation.pinned(target.region()) && afterBp(target) < target.configuredBp());
     }
 
     /** Whether a partial fault is a relapse. A CDN that fails only under load looks healthy as soon as it has no users. */
@@ -123,7 +130,7 @@ public final class TargetMemory {
     private StateWithRelapses back(Target target, TargetState left) {
         StateWithRelapses standing = target.standing();
         int after = afterBp(target);
-        boolean steps = after > target.heldBp() && isStep(target);
+        boolean steps = isStep(target);
         StateWithRelapses counted =
                 standing.afterFault() ? standing.with(standing.relapses().back(now)) : standing;
         boolean begun = steps || target.returning() || target.returns().over(left);
@@ -139,10 +146,13 @@ public final class TargetMemory {
     }
 
     /**
-     * Whether the users that a target gains are a step of its return. Those of a full target neither end a hold-down nor
+     * Whether a target gains users as a step of its return. Those of a full target neither end a hold-down nor
      * replace an approval.
      */
     private boolean isStep(Target target) {
+        if (afterBp(target) <= target.heldBp()) {
+            return false;
+        }
         Planner.Proposal moves = accepted.orElseThrow();
         return switch (moves.why()) {
             case RETURN, RELIEF -> true;
@@ -154,7 +164,8 @@ public final class TargetMemory {
 
     private boolean complete(Target target) {
         if (later == null) {
-            Situation after = accepted.map(moves -> situation.after(moves.plan()))
+            Situation after = accepted.map(moves ->
+                            situation.assuming(any -> false, this::isStep).after(moves.plan()))
                     .orElse(situation)
                     .withOneAnswer();
             later = new GoalMoves(after, after.limits(), (any, note) -> {});
@@ -162,11 +173,13 @@ public final class TargetMemory {
         return later.complete(target.region(), target.cdn());
     }
 
-    /** The state in which a drained CDN was out before, or is out since, with the present progress of its hold-down. */
+    /** The fault that a drained CDN had before, or has had since, with the present progress of its hold-down. */
     private Optional<TargetState.Out> outDuringDrain(Target target) {
-        return target.state()
-                .out()
-                .or(() -> Optional.of(new TargetState.Out(now, failback.holdDown(), Optional.empty()))
+        Optional<TargetState.Out> before = target.state() instanceof TargetState.Eased eased
+                ? Optional.of(
+                        new TargetState.Out(eased.steppedAt(), eased.holdDown(), eased.cleanSince(), Optional.empty()))
+                : target.state().out();
+        return before.or(() -> Optional.of(new TargetState.Out(now, failback.holdDown(), Optional.empty()))
                         .filter(any -> target.unhealthy()))
                 .map(out -> noted(target, out));
     }

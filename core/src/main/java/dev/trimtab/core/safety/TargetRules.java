@@ -273,9 +273,11 @@ public final class TargetRules {
                                 + " in requests per second is not checked, the demand is unknown");
     }
 
-    /** Whether a step of a return is so small that it may use the headroom. */
+    /** Whether a step of a return, or of a failover to edges, is so small that it may use the headroom. */
     private static boolean trickle(SafetyReview.Input input) {
-        return input.move() == Move.RETURN
+        boolean toEdges =
+                input.move() == Move.ESCAPE && input.targets(CdnKind.ORIGIN).noneMatch(input::gains);
+        return (input.move() == Move.RETURN || toEdges)
                 && input.wanted().shares().keySet().stream()
                         .allMatch(region -> input.moved(region) <= CapacityLimits.TRICKLE_BP);
     }

@@ -56,6 +56,19 @@ class LastResortTest {
                 .contains("edge-a keeps 100 %: edge-b works, but is drained or excluded");
     }
 
+    @Test
+    void a_slow_last_resort_is_better_than_a_dead_edge() {
+        World world = new World().run(Duration.ofSeconds(30));
+        drain(world, B, true);
+        world.slow.put(B, Duration.ofMillis(300));
+        world.run(Duration.ofSeconds(20));
+
+        world.fail(A, FailureClass.STATUS);
+        world.run(Duration.ofSeconds(10));
+
+        assertThat(world.published().of(A)).isZero();
+    }
+
     private static World threeEdges() {
         return new World().withNames(name -> name.target(C, 50)).run(Duration.ofSeconds(10));
     }

@@ -178,6 +178,18 @@ class PartialFaultsTest {
         assertThat(world.published().of(B)).isEqualTo(7_500);
     }
 
+    @Test
+    void users_of_a_dead_edge_go_to_a_slow_one_before_the_origin() {
+        World world = new World().run(Duration.ofSeconds(30));
+        world.slow.put(A, Duration.ofMillis(300));
+        world.run(Duration.ofSeconds(40));
+
+        world.fail(B, FailureClass.STATUS);
+        world.run(Duration.ofSeconds(10));
+
+        assertThat(world.published().of(A)).isEqualTo(10_000);
+    }
+
     private static void runUntilAllAreOn(World world, CdnId cdn) {
         Instant latest = world.now.plus(Duration.ofMinutes(15));
         while (world.published().of(cdn) < 10_000) {
