@@ -13,13 +13,14 @@ import java.time.ZoneId;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
 
 /** Reads the policy of a name: its own settings override {@code defaults}, which override the built-in values. */
-final class PolicyReader {
+public final class PolicyReader {
     /** All settings of a name that {@code defaults} can also contain. */
-    record Policy(
+    public record Policy(
             DetectSpec detect,
             FailbackSpec failback,
             QuorumSpec quorum,
@@ -38,6 +39,12 @@ final class PolicyReader {
         this.layers = layers;
         this.name = name;
         this.problems = problems;
+    }
+
+    /** The policy of a name in a file that sets nothing: the defaults of the schema. */
+    public static Policy builtIn() {
+        Cursor nothing = new Cursor("", new YamlNode.Mapping(Map.of(), 0), ConfigSchema.NAME);
+        return new PolicyReader(new SectionWithDefaults(List.of(nothing)), nothing, new Problems()).read();
     }
 
     Policy read() {

@@ -19,8 +19,6 @@ import dev.trimtab.core.spec.Automation;
 import dev.trimtab.core.spec.CdnKind;
 import dev.trimtab.core.spec.CdnSpec;
 import dev.trimtab.core.spec.DetectSpec;
-import dev.trimtab.core.spec.FailbackSpec;
-import dev.trimtab.core.spec.LimitsSpec;
 import dev.trimtab.core.spec.NameSpec;
 import dev.trimtab.core.spec.ProbeKind;
 import dev.trimtab.core.spec.ProbeSpec;
@@ -31,6 +29,7 @@ import dev.trimtab.core.spec.Spec;
 import dev.trimtab.core.spec.TargetSpec;
 import dev.trimtab.core.spec.VantageSpec;
 import dev.trimtab.core.status.RoundView;
+import dev.trimtab.sim.engine.EngineSettings;
 import dev.trimtab.sim.world.SimController;
 import dev.trimtab.sim.world.SimProvider;
 import dev.trimtab.sim.world.SimStore;
@@ -217,15 +216,8 @@ final class Fleet {
                 targets.stream().map(TargetSpec::cdn).toList(),
                 List.of(DNS),
                 new DetectSpec(INTERVAL, Duration.ofSeconds(4), 2, RISE, Duration.ofMinutes(5)),
-                new FailbackSpec(
-                        FailbackSpec.Mode.AUTO,
-                        Duration.ofMinutes(20),
-                        Duration.ofHours(2),
-                        true,
-                        100,
-                        1_000,
-                        Duration.ofMinutes(5)),
-                new LimitsSpec(1_000, 18, 6),
+                EngineSettings.DEFAULT.failback(),
+                EngineSettings.DEFAULT.limits(),
                 Automation.AUTO,
                 new TreeMap<>(),
                 true,

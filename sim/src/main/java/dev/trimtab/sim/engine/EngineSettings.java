@@ -1,5 +1,6 @@
 package dev.trimtab.sim.engine;
 
+import dev.trimtab.config.PolicyReader;
 import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.spec.DetectSpec;
 import dev.trimtab.core.spec.FailbackSpec;
@@ -29,20 +30,7 @@ public record EngineSettings(
         List<SafetyRuleSpec> safetyRules,
         PublishSpec publish) {
     /** The product's defaults. */
-    public static final EngineSettings DEFAULT = new EngineSettings(
-            new DetectSpec(Duration.ofSeconds(10), Duration.ofSeconds(4), 2, 6, Duration.ofMinutes(5)),
-            new FailbackSpec(
-                    FailbackSpec.Mode.AUTO,
-                    Duration.ofMinutes(20),
-                    Duration.ofHours(2),
-                    true,
-                    100,
-                    1_000,
-                    Duration.ofMinutes(5)),
-            new QuorumSpec(2, 2),
-            new LimitsSpec(1_000, 18, 6),
-            List.of(),
-            PublishSpec.DEFAULT);
+    public static final EngineSettings DEFAULT = of(PolicyReader.builtIn());
 
     public EngineSettings {
         safetyRules = List.copyOf(safetyRules);
@@ -51,6 +39,11 @@ public record EngineSettings(
     public static EngineSettings of(Spec spec, NameSpec name) {
         return new EngineSettings(
                 name.detect(), name.failback(), name.quorum(), name.limits(), spec.safetyRules(), spec.publish());
+    }
+
+    private static EngineSettings of(PolicyReader.Policy policy) {
+        return new EngineSettings(
+                policy.detect(), policy.failback(), policy.quorum(), policy.limits(), List.of(), PublishSpec.DEFAULT);
     }
 
     /** Replaces CDNs in the safety rules with the roles that they play. */
