@@ -91,7 +91,7 @@ final class DrillCommand extends CommandGroup {
                 names = "--ttl",
                 paramLabel = "TIME",
                 description =
-                        "The drill ends after this time, unless it is resumed (default 10m, at most 1h). It ends earlier if it could no longer finish within --max.")
+                        "The drill ends after this time, unless it is resumed (default ${DEFAULT-VALUE}, at most 1h). It ends earlier if it could no longer finish within --max.")
         String ttl = "10m";
 
         @Override

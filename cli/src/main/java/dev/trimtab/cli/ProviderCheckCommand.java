@@ -80,8 +80,7 @@ final class ProviderCheckCommand extends OfflineCommand {
     @Option(
             names = "--goal",
             paramLabel = "TIME",
-            defaultValue = "2m",
-            description = "Target time for moving all users off a failed CDN (default 2m).")
+            description = "Target time for moving all users off a failed CDN (default ${DEFAULT-VALUE}).")
     String goal = "2m";
 
     @Mixin

@@ -36,15 +36,13 @@ final class RecordCommand extends ApiCommand {
     @Option(
             names = "--for",
             paramLabel = "TIME",
-            defaultValue = "24h",
-            description = "Duration such as 90s, 30m, 24h or 7d (default 24h).")
+            description = "Duration such as 90s, 30m, 24h or 7d (default ${DEFAULT-VALUE}).")
     String time = "24h";
 
     @Option(
             names = "--max-size",
             paramLabel = "SIZE",
-            defaultValue = "256MiB",
-            description = "Size limit of the file (default 256MiB, at least 16KiB).")
+            description = "Size limit of the file (default ${DEFAULT-VALUE}, at least 16KiB).")
     String size = "256MiB";
 
     @Option(

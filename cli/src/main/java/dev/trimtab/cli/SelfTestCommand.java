@@ -35,8 +35,7 @@ final class SelfTestCommand extends ApiCommand {
     @Option(
             names = "--wait",
             paramLabel = "TIME",
-            defaultValue = "3m",
-            description = "How long to wait until the installation is ready (default 3m).")
+            description = "How long to wait until the installation is ready (default ${DEFAULT-VALUE}).")
     String patience = "3m";
 
     @Option(

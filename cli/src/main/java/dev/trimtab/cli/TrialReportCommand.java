@@ -37,9 +37,8 @@ final class TrialReportCommand extends OfflineCommand {
     @Option(
             names = "--since",
             paramLabel = "TIME",
-            defaultValue = "14d",
             description =
-                    "How far back: such as 24h or 14d (default 14d; the history is kept for 30d, at most 1000 entries for each name).")
+                    "How far back: such as 24h or 14d (default ${DEFAULT-VALUE}; the history is kept for 30d, at most 1000 entries for each name).")
     String since = "14d";
 
     @Option(

@@ -28,9 +28,8 @@ final class VantageEnrolCommand extends Subcommand implements Callable<Integer> 
     @Option(
             names = "--dir",
             paramLabel = "FOLDER",
-            defaultValue = "vantage",
             description =
-                    "Folder for keys, certificates and agent.env (default vantage). If it belongs to a vantage that has joined, its"
+                    "Folder for keys, certificates and agent.env (default ${DEFAULT-VALUE}). If it belongs to a vantage that has joined, its"
                             + " certificate is renewed.")
     Path folder = Path.of("vantage");
 

@@ -44,9 +44,8 @@ final class VantageTokenCommand extends ChangeCommand {
     @Option(
             names = "--region",
             paramLabel = "REGION",
-            defaultValue = "default",
-            description = "With --network: the region whose users it represents (default: default).")
-    String region = "";
+            description = "With --network: the region whose users it represents (default: ${DEFAULT-VALUE}).")
+    String region = "default";
 
     @Option(
             names = "--add-to",
@@ -65,10 +64,9 @@ final class VantageTokenCommand extends ChangeCommand {
     @Option(
             names = "--ttl",
             paramLabel = "TIME",
-            defaultValue = "1h",
             description =
-                    "Validity of the unused token (default 1h, at most 24h). A new token for the same name ends it.")
-    String ttl = "";
+                    "Validity of the unused token (default ${DEFAULT-VALUE}, at most 24h). A new token for the same name ends it.")
+    String ttl = "1h";
 
     @Option(names = "--reason", paramLabel = "TEXT", description = "Reason, recorded in the audit log.")
     String reason = "a new agent";

@@ -49,9 +49,8 @@ public final class PkiCommand extends CommandGroup {
         @Option(
                 names = "--dir",
                 paramLabel = "FOLDER",
-                defaultValue = "pki",
                 description =
-                        "Folder of the CA (default pki). Its file ca/tls.key can issue certificates for any vantage: keep it offline.")
+                        "Folder of the CA (default ${DEFAULT-VALUE}). Its file ca/tls.key can issue certificates for any vantage: keep it offline.")
         Path folder = Path.of("pki");
 
         PkiFolder folder() {
@@ -115,12 +114,11 @@ public final class PkiCommand extends CommandGroup {
         @Option(
                 names = "--name",
                 paramLabel = "TEXT",
-                defaultValue = "Trimtab CA",
-                description = "The CA's common name (default Trimtab CA).")
-        String name = "";
+                description = "The CA's common name (default ${DEFAULT-VALUE}).")
+        String name = "Trimtab CA";
 
-        @Option(names = "--days", defaultValue = "3650", description = "Days of validity (default 3650).")
-        int days;
+        @Option(names = "--days", description = "Days of validity (default ${DEFAULT-VALUE}).")
+        int days = 3650;
 
         @Override
         public Integer call() {
@@ -157,8 +155,8 @@ public final class PkiCommand extends CommandGroup {
                 description = "DNS name or address at which agents reach a gateway (repeatable).")
         List<String> hosts = new ArrayList<>();
 
-        @Option(names = "--days", defaultValue = "90", description = "Days of validity (default 90).")
-        int days;
+        @Option(names = "--days", description = "Days of validity (default ${DEFAULT-VALUE}).")
+        int days = 90;
 
         @Override
         public Integer call() {
