@@ -584,7 +584,7 @@ final class Controller implements AutoCloseable {
                 () -> Stream.concat(journal.foreignWrites(clock.instant()).stream(), signIn.emergency().uses().stream())
                         .toList(),
                 signIn.emergency()::usesHere,
-                store.notices());
+                store.notifications());
         Notifier notifier = new Notifier(environment.receivers(), network, sources, journal, metrics::notified, clock);
         if (!environment.receivers().none()) {
             metrics.notificationsWaiting(notifier::waiting);

@@ -8,7 +8,7 @@ import dev.trimtab.operations.alert.Alert;
 import dev.trimtab.operations.alert.AlertState;
 import dev.trimtab.operations.alert.Notification;
 import dev.trimtab.operations.alert.NotificationQueue;
-import dev.trimtab.operations.port.NoticeStore;
+import dev.trimtab.operations.port.NotificationStore;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumSet;
@@ -52,23 +52,23 @@ final class NotificationJson {
 
     private NotificationJson() {}
 
-    static ObjectNode json(NoticeStore.State state) {
+    static ObjectNode json(NotificationStore.State state) {
         ObjectNode all = part(only(state, alert -> !NEWER.contains(alert.kind())));
-        NoticeStore.State newer = only(state, alert -> NEWER.contains(alert.kind()));
-        return newer.equals(NoticeStore.State.EMPTY) ? all : all.set(NEWER_ALERTS, part(newer));
+        NotificationStore.State newer = only(state, alert -> NEWER.contains(alert.kind()));
+        return newer.equals(NotificationStore.State.EMPTY) ? all : all.set(NEWER_ALERTS, part(newer));
     }
 
-    private static NoticeStore.State only(NoticeStore.State state, Predicate<Alert> kept) {
+    private static NotificationStore.State only(NotificationStore.State state, Predicate<Alert> kept) {
         TreeMap<String, AlertState.Entry> alerts = new TreeMap<>(state.alerts().entries());
         alerts.values().removeIf(entry -> !kept.test(entry.alert()));
         TreeMap<String, NotificationQueue> queues = new TreeMap<>(state.queues());
         queues.replaceAll((route, queue) -> new NotificationQueue(queue.waiting().stream()
                 .filter(waiting -> kept.test(waiting.notification().alert()))
                 .toList()));
-        return new NoticeStore.State(new AlertState(alerts), queues);
+        return new NotificationStore.State(new AlertState(alerts), queues);
     }
 
-    private static ObjectNode part(NoticeStore.State state) {
+    private static ObjectNode part(NotificationStore.State state) {
         TreeMap<String, List<NotificationQueue.Waiting>> others = new TreeMap<>();
         state.queues().forEach((route, queue) -> others.put(route, queue.waiting()));
         others.remove(WEBHOOK);
@@ -84,15 +84,15 @@ final class NotificationJson {
      *
      * @throws IllegalArgumentException when the node has another format
      */
-    static NoticeStore.State read(JsonNode node) {
-        NoticeStore.State first = readPart(node);
+    static NotificationStore.State read(JsonNode node) {
+        NotificationStore.State first = readPart(node);
         if (!node.has(NEWER_ALERTS)) {
             return first;
         }
-        NoticeStore.State newer = readPart(node.path(NEWER_ALERTS));
+        NotificationStore.State newer = readPart(node.path(NEWER_ALERTS));
         TreeMap<String, NotificationQueue> queues = new TreeMap<>(first.queues());
         newer.queues().forEach((route, queue) -> queues.merge(route, queue, NotificationJson::merged));
-        return new NoticeStore.State(first.alerts().after(newer.alerts()), queues);
+        return new NotificationStore.State(first.alerts().after(newer.alerts()), queues);
     }
 
     /** The oldest first, as before. */
@@ -102,11 +102,11 @@ final class NotificationJson {
                 .toList());
     }
 
-    private static NoticeStore.State readPart(JsonNode node) {
+    private static NotificationStore.State readPart(JsonNode node) {
         TreeMap<String, AlertState.Entry> posted = new TreeMap<>();
         node.path("posted").forEach(row -> {
             if (knows(row.path("situation"))) {
-                JsonNode known = knowsNotice(row.path("told"))
+                JsonNode known = knowsNotification(row.path("told"))
                         ? row
                         : row.<ObjectNode>deepCopy().without("told");
                 AlertState.Entry entry = JSON.read(known, AlertState.Entry.class);
@@ -116,28 +116,29 @@ final class NotificationJson {
         TreeMap<String, NotificationQueue> queues = new TreeMap<>();
         node.path("waitingFor").properties().forEach(route -> queues.put(route.getKey(), queue(route.getValue())));
         queues.put(WEBHOOK, queue(node.path("waiting")));
-        return new NoticeStore.State(new AlertState(posted), queues);
+        return new NotificationStore.State(new AlertState(posted), queues);
     }
 
     private static NotificationQueue queue(JsonNode rows) {
         List<NotificationQueue.Waiting> waiting = new ArrayList<>();
         rows.forEach(row -> {
-            if (knowsNotice(row.path("notice"))) {
+            if (knowsNotification(row.path("notice"))) {
                 waiting.add(JSON.read(row, NotificationQueue.Waiting.class));
             }
         });
         return new NotificationQueue(waiting);
     }
 
-    private static boolean knows(JsonNode situation) {
-        return UnknownContent.known(Alert.Kind.class, situation.path("kind").asText())
+    private static boolean knows(JsonNode alert) {
+        return UnknownContent.known(Alert.Kind.class, alert.path("kind").asText())
                 .isPresent();
     }
 
-    private static boolean knowsNotice(JsonNode notice) {
-        return knows(notice.path("situation"))
+    private static boolean knowsNotification(JsonNode notification) {
+        return knows(notification.path("situation"))
                 && UnknownContent.known(
-                                Notification.Phase.class, notice.path("phase").asText())
+                                Notification.Phase.class,
+                                notification.path("phase").asText())
                         .isPresent();
     }
 }

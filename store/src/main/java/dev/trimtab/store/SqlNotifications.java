@@ -2,13 +2,13 @@ package dev.trimtab.store;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.core.port.StoreException;
-import dev.trimtab.operations.port.NoticeStore;
+import dev.trimtab.operations.port.NotificationStore;
 import org.jdbi.v3.core.Handle;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Sent notifications in SQL. A failure here does not mark the store as unavailable. */
-final class SqlNotifications implements NoticeStore {
+final class SqlNotifications implements NotificationStore {
     private static final Logger LOG = LoggerFactory.getLogger(SqlNotifications.class);
     private static final String WHAT = "the list of sent notifications";
 

@@ -10,7 +10,7 @@ import dev.trimtab.operations.audit.AuditEntry;
 import dev.trimtab.operations.port.AuditTrail;
 import dev.trimtab.operations.port.DrillStore;
 import dev.trimtab.operations.port.InterventionStore;
-import dev.trimtab.operations.port.NoticeStore;
+import dev.trimtab.operations.port.NotificationStore;
 import dev.trimtab.operations.port.ReplacedRecordStore;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -60,7 +60,7 @@ public final class Store implements AutoCloseable {
     private final EnrolledKeys enrolledKeys;
     private final SqlDrills drills;
     private final Configurations configurations;
-    private final SqlNotifications notices;
+    private final SqlNotifications notifications;
     private final SqlAudit audit;
     private final Decisions decisions;
     private final SqlHistory history;
@@ -98,7 +98,7 @@ public final class Store implements AutoCloseable {
                 remote ? Optional.of(new StateFile(state.resolve("last-keys.json"))) : Optional.empty());
         this.drills = new SqlDrills(availability, database.where(), unknown);
         this.configurations = new Configurations(availability, database.where());
-        this.notices = new SqlNotifications(availability, database.where(), unknown);
+        this.notifications = new SqlNotifications(availability, database.where(), unknown);
         this.audit = new SqlAudit(availability, controller, journal);
         this.decisions = new Decisions(availability, controller);
         this.history = new SqlHistory(availability, controller);
@@ -320,8 +320,8 @@ public final class Store implements AutoCloseable {
     }
 
     /** The notifications that were sent and are queued. */
-    public NoticeStore notices() {
-        return notices;
+    public NotificationStore notifications() {
+        return notifications;
     }
 
     public AuditTrail audit() {

@@ -26,7 +26,7 @@ import dev.trimtab.operations.contract.DrillStoreContract;
 import dev.trimtab.operations.contract.InterventionStoreContract;
 import dev.trimtab.operations.drill.DrillOutcome;
 import dev.trimtab.operations.drill.DrillRun;
-import dev.trimtab.operations.port.NoticeStore;
+import dev.trimtab.operations.port.NotificationStore;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -269,7 +269,7 @@ class LaterVersionTest {
         Alert known = new Alert(Alert.Kind.FAILOVER, "edge-a", NOW, 3, "users leave");
         Alert other = new Alert(Alert.Kind.BLIND, "all", NOW, 3, "no reports");
         try (Store store = open()) {
-            store.notices().keep(1, state(known, other));
+            store.notifications().keep(1, state(known, other));
         }
         edit(
                 "notice",
@@ -280,8 +280,8 @@ class LaterVersionTest {
                     }
                 }));
         try (Store store = open()) {
-            assertThat(store.notices().read()).isEqualTo(state(known));
-            assertThat(store.notices().keep(2, state())).isTrue();
+            assertThat(store.notifications().read()).isEqualTo(state(known));
+            assertThat(store.notifications().keep(2, state())).isTrue();
         }
         assertThat(StateFile.parse(body("notice")).path("posted"))
                 .singleElement()
@@ -297,23 +297,23 @@ class LaterVersionTest {
                         new Notification(Notification.Phase.BEGUN, 1, NOW, newer),
                         new Notification(Notification.Phase.BEGUN, 1, NOW.plusSeconds(1), known)))
                 .queue();
-        NoticeStore.State state = new NoticeStore.State(
+        NotificationStore.State state = new NotificationStore.State(
                 state(known, newer).alerts(), new TreeMap<>(Map.of("webhook", queue, "slack", queue)));
         try (Store store = open()) {
-            assertThat(store.notices().keep(1, state)).isTrue();
-            assertThat(store.notices().read()).isEqualTo(state);
+            assertThat(store.notifications().keep(1, state)).isTrue();
+            assertThat(store.notifications().read()).isEqualTo(state);
         }
         ObjectNode stored = (ObjectNode) StateFile.parse(body("notice"));
         stored.remove("newer");
         assertThat(stored.toString()).contains("BLIND").doesNotContain("ERRORS");
     }
 
-    private static NoticeStore.State state(Alert... alerts) {
+    private static NotificationStore.State state(Alert... alerts) {
         TreeMap<String, AlertState.Entry> entries = new TreeMap<>();
         for (Alert alert : alerts) {
             entries.put(alert.key(), new AlertState.Entry(alert, NOW, Optional.empty()));
         }
-        return new NoticeStore.State(new AlertState(entries), new TreeMap<>());
+        return new NotificationStore.State(new AlertState(entries), new TreeMap<>());
     }
 
     private static Intervention.Freeze freeze(Scope scope) {

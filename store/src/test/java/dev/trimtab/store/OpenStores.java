@@ -7,11 +7,11 @@ import dev.trimtab.operations.audit.AuditLink;
 import dev.trimtab.operations.contract.AuditTrailContract;
 import dev.trimtab.operations.contract.DrillStoreContract;
 import dev.trimtab.operations.contract.InterventionStoreContract;
-import dev.trimtab.operations.contract.NoticeStoreContract;
+import dev.trimtab.operations.contract.NotificationStoreContract;
 import dev.trimtab.operations.port.AuditTrail;
 import dev.trimtab.operations.port.DrillStore;
 import dev.trimtab.operations.port.InterventionStore;
-import dev.trimtab.operations.port.NoticeStore;
+import dev.trimtab.operations.port.NotificationStore;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -141,25 +141,25 @@ final class OpenStores implements AutoCloseable {
     }
 
     @SuppressWarnings("NullAway.Init") // set before each test
-    abstract static class Notices extends NoticeStoreContract {
+    abstract static class Notifications extends NotificationStoreContract {
         @TempDir
         Path folder;
 
         private final OpenStores stores = new OpenStores();
         private final Where where;
 
-        Notices(Where where) {
+        Notifications(Where where) {
             this.where = where;
         }
 
         @Override
-        protected NoticeStore store() {
-            return stores.of(where.of(folder), folder, "a", NOW).notices();
+        protected NotificationStore store() {
+            return stores.of(where.of(folder), folder, "a", NOW).notifications();
         }
 
         @Override
-        protected NoticeStore reopened() {
-            return stores.open(where.of(folder), folder, "anew", NOW).notices();
+        protected NotificationStore reopened() {
+            return stores.open(where.of(folder), folder, "anew", NOW).notifications();
         }
 
         @AfterEach

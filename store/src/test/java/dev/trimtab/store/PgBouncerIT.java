@@ -204,8 +204,8 @@ class PgBouncerIT {
 
     @Nested
     @Tag("services")
-    class Notices extends OpenStores.Notices {
-        Notices() {
+    class Notifications extends OpenStores.Notifications {
+        Notifications() {
             super(where());
         }
     }

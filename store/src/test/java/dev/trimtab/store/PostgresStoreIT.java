@@ -49,8 +49,8 @@ class PostgresStoreIT {
     }
 
     @Nested
-    class Notices extends OpenStores.Notices {
-        Notices() {
+    class Notifications extends OpenStores.Notifications {
+        Notifications() {
             super(fresh());
         }
     }

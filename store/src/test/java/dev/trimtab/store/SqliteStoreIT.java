@@ -31,8 +31,8 @@ class SqliteStoreIT {
     }
 
     @Nested
-    class Notices extends OpenStores.Notices {
-        Notices() {
+    class Notifications extends OpenStores.Notifications {
+        Notifications() {
             super(SqliteStoreIT::file);
         }
     }

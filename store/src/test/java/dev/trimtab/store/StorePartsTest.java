@@ -11,7 +11,7 @@ import dev.trimtab.core.name.SteeredName;
 import dev.trimtab.core.port.PlanStore.Memory;
 import dev.trimtab.operations.audit.AuditLink;
 import dev.trimtab.operations.contract.InterventionStoreContract;
-import dev.trimtab.operations.port.NoticeStore;
+import dev.trimtab.operations.port.NotificationStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -127,7 +127,8 @@ class StorePartsTest {
     void the_highest_fence_includes_that_of_stored_notifications() {
         try (Store store = open("a")) {
             store.plans().putAll(3, plans(3, 1, "a"));
-            assertThat(store.notices().keep(9, NoticeStore.State.EMPTY)).isTrue();
+            assertThat(store.notifications().keep(9, NotificationStore.State.EMPTY))
+                    .isTrue();
         }
         try (Store store = open("a")) {
             assertThat(store.plans().highestFence()).isEqualTo(9);

@@ -31,7 +31,7 @@ import dev.trimtab.operations.drill.DrillMeasurements;
 import dev.trimtab.operations.drill.DrillOutcome;
 import dev.trimtab.operations.drill.DrillRun;
 import dev.trimtab.operations.drill.Exposure;
-import dev.trimtab.operations.port.NoticeStore;
+import dev.trimtab.operations.port.NotificationStore;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -77,8 +77,8 @@ class StoredBytesTest {
         for (DrillRun run : drillRuns()) {
             row(run, DrillJson::json, DrillJson::read);
         }
-        row(notices(), NotificationJson::json, NotificationJson::read);
-        row(NoticeStore.State.EMPTY, NotificationJson::json, NotificationJson::read);
+        row(notifications(), NotificationJson::json, NotificationJson::read);
+        row(NotificationStore.State.EMPTY, NotificationJson::json, NotificationJson::read);
         for (DrillRun run : runsOfEveryKind()) {
             row(run, DrillJson::json, DrillJson::read);
         }
@@ -289,13 +289,13 @@ class StoredBytesTest {
         return new Shares(new TreeMap<>(Map.of(A, a, B, b)));
     }
 
-    private static NoticeStore.State notices() {
+    private static NotificationStore.State notifications() {
         Alert failover = new Alert(Alert.Kind.FAILOVER, "edge-a", NOW, 3, "users leave");
         Alert blind = new Alert(Alert.Kind.BLIND, "all", NOW.plusNanos(1_000), 0, "no reports");
         Notification begun = new Notification(Notification.Phase.BEGUN, 1, NOW.plusSeconds(5), failover);
         NotificationQueue queue = new NotificationQueue(
                 List.of(new NotificationQueue.Waiting(begun, 0, NOW), new NotificationQueue.Waiting(begun, 2, NOW)));
-        return new NoticeStore.State(
+        return new NotificationStore.State(
                 new AlertState(new TreeMap<>(Map.of(
                         failover.key(), new AlertState.Entry(failover, NOW, Optional.of(begun)),
                         blind.key(), new AlertState.Entry(blind, NOW, Optional.empty())))),

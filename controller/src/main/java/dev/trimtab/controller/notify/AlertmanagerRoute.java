@@ -41,7 +41,7 @@ final class AlertmanagerRoute implements AutoCloseable {
     private Instant due = Instant.EPOCH;
     private int failures;
 
-    private record PostedAlert(Alert situation, Optional<Instant> endedAt) {}
+    private record PostedAlert(Alert alert, Optional<Instant> endedAt) {}
 
     AlertmanagerRoute(
             URI server,
@@ -69,15 +69,15 @@ final class AlertmanagerRoute implements AutoCloseable {
 
     /** Takes over the active alerts. Alerts that are no longer in the list have ended. */
     synchronized void update(List<Alert> lasting, Instant now) {
-        Map<String, Alert> next = lasting.stream().collect(Collectors.toMap(Alert::key, situation -> situation));
-        known.forEach((key, alert) -> {
-            if (!next.containsKey(key) && alert.endedAt().isEmpty()) {
-                known.put(key, new PostedAlert(alert.situation(), Optional.of(now)));
+        Map<String, Alert> next = lasting.stream().collect(Collectors.toMap(Alert::key, alert -> alert));
+        known.forEach((key, posted) -> {
+            if (!next.containsKey(key) && posted.endedAt().isEmpty()) {
+                known.put(key, new PostedAlert(posted.alert(), Optional.of(now)));
                 due = now;
             }
         });
-        next.forEach((key, situation) -> {
-            PostedAlert before = known.put(key, new PostedAlert(situation, Optional.empty()));
+        next.forEach((key, alert) -> {
+            PostedAlert before = known.put(key, new PostedAlert(alert, Optional.empty()));
             if (before == null || before.endedAt().isPresent()) {
                 due = now;
             }
@@ -111,35 +111,35 @@ final class AlertmanagerRoute implements AutoCloseable {
             return Optional.empty();
         }
         known.values()
-                .removeIf(alert -> alert.endedAt()
+                .removeIf(posted -> posted.endedAt()
                         .filter(end -> now.isAfter(end.plus(END_REPEATED)))
                         .isPresent());
         due = now.plus(REFRESHED_EVERY);
         JsonArray body = new JsonArray();
-        known.values().forEach(alert -> body.add(json(alert, now)));
+        known.values().forEach(posted -> body.add(json(posted, now)));
         return body.isEmpty() ? Optional.empty() : Optional.of(body);
     }
 
-    private JsonObject json(PostedAlert alert, Instant now) {
-        Alert situation = alert.situation();
-        Instant end = alert.endedAt().orElse(now.plus(LASTS));
-        Instant start = situation.since().isBefore(end) ? situation.since() : end;
+    private JsonObject json(PostedAlert posted, Instant now) {
+        Alert alert = posted.alert();
+        Instant end = posted.endedAt().orElse(now.plus(LASTS));
+        Instant start = alert.since().isBefore(end) ? alert.since() : end;
         return new JsonObject()
                 .put("startsAt", start.toString())
                 .put("endsAt", end.toString())
                 .put(
                         "labels",
                         new JsonObject()
-                                .put("alertname", situation.kind().alertName())
-                                .put("severity", severity(situation))
-                                .put("subject", situation.subject())
+                                .put("alertname", alert.kind().alertName())
+                                .put("severity", severity(alert))
+                                .put("subject", alert.subject())
                                 .put("installation", installation))
                 .put(
                         "annotations",
                         new JsonObject()
-                                .put("summary", situation.sentence())
-                                .put("runbook_url", runbooks.of(situation))
-                                .put("names", Integer.toString(situation.names())));
+                                .put("summary", alert.sentence())
+                                .put("runbook_url", runbooks.of(alert))
+                                .put("names", Integer.toString(alert.names())));
     }
 
     /** The words of Alertmanager's users, and of PagerDuty. */

@@ -28,31 +28,31 @@ record CloudEvent(String id, String body) {
     /** The minimum key length of Standard Webhooks. */
     private static final int KEY_BYTES_MIN = 24;
 
-    static CloudEvent of(Notification notice, String installation, RunbookLinks runbooks) {
-        Alert situation = notice.alert();
+    static CloudEvent of(Notification notification, String installation, RunbookLinks runbooks) {
+        Alert alert = notification.alert();
         JsonObject data = new JsonObject()
-                .put("situation", situation.kind().word())
-                .put("subject", situation.subject())
-                .put("phase", notice.phase().word())
-                .put("severity", situation.severity().word())
-                .put("since", situation.since().toString())
-                .put("names", situation.names())
-                .put("sentence", situation.sentence())
-                .put("runbook", runbooks.of(situation))
-                .put("sequence", notice.sequence());
+                .put("situation", alert.kind().word())
+                .put("subject", alert.subject())
+                .put("phase", notification.phase().word())
+                .put("severity", alert.severity().word())
+                .put("since", alert.since().toString())
+                .put("names", alert.names())
+                .put("sentence", alert.sentence())
+                .put("runbook", runbooks.of(alert))
+                .put("sequence", notification.sequence());
         JsonObject event = new JsonObject()
                 .put("specversion", "1.0")
-                .put("id", notice.id())
+                .put("id", notification.id())
                 .put("source", "/trimtab/" + URLEncoder.encode(installation, StandardCharsets.UTF_8))
                 .put(
                         "type",
-                        "dev.trimtab." + situation.kind().word() + "."
-                                + notice.phase().word())
-                .put("subject", situation.key())
-                .put("time", notice.at().toString())
+                        "dev.trimtab." + alert.kind().word() + "."
+                                + notification.phase().word())
+                .put("subject", alert.key())
+                .put("time", notification.at().toString())
                 .put("datacontenttype", "application/json")
                 .put("data", data);
-        return new CloudEvent(notice.id(), event.encode());
+        return new CloudEvent(notification.id(), event.encode());
     }
 
     /** The headers with one signature per key, so that a key can be replaced without interruption. */

@@ -13,8 +13,8 @@ import dev.trimtab.operations.alert.AlertState;
 import dev.trimtab.operations.alert.Notification;
 import dev.trimtab.operations.alert.NotificationQueue;
 import dev.trimtab.operations.drill.DrillRun;
-import dev.trimtab.operations.port.NoticeStore;
-import dev.trimtab.operations.port.NoticeStore.State;
+import dev.trimtab.operations.port.NotificationStore;
+import dev.trimtab.operations.port.NotificationStore.State;
 import dev.trimtab.operations.status.ActiveAlerts;
 import dev.trimtab.operations.status.EmergencySignIns;
 import io.vertx.core.Vertx;
@@ -78,7 +78,7 @@ public final class Notifier implements NotificationTest, AutoCloseable {
             Supplier<List<DrillRun>> drills,
             Supplier<List<Event>> events,
             Supplier<List<Event>> signInsHere,
-            NoticeStore store) {}
+            NotificationStore store) {}
 
     /** Counts notifications by result. */
     public interface Tally {

@@ -60,19 +60,19 @@ final class QueuedRoute implements AutoCloseable {
         queue = NotificationQueue.EMPTY;
     }
 
-    synchronized void enqueue(List<Notification> notices, Instant now) {
-        if (notices.isEmpty()) {
+    synchronized void enqueue(List<Notification> notifications, Instant now) {
+        if (notifications.isEmpty()) {
             return;
         }
         if (now.isBefore(unsubscribedUntil)) {
             status.lost(
                     Outcome.UNWANTED,
-                    notices.size(),
+                    notifications.size(),
                     "the receiver has unsubscribed; the next attempt is at " + unsubscribedUntil,
                     now);
             return;
         }
-        NotificationQueue.Kept kept = messenger.enqueue(queue, notices);
+        NotificationQueue.Kept kept = messenger.enqueue(queue, notifications);
         queue = kept.queue();
         dropped(kept, now);
     }
@@ -87,8 +87,8 @@ final class QueuedRoute implements AutoCloseable {
             if (Thread.currentThread().isInterrupted()) {
                 return;
             }
-            Notification notice = due.get();
-            handle(notice, messenger.send(notice), clock.instant());
+            Notification notification = due.get();
+            handle(notification, messenger.send(notification), clock.instant());
         }
     }
 
@@ -104,14 +104,14 @@ final class QueuedRoute implements AutoCloseable {
         return queue.due(now);
     }
 
-    private synchronized void handle(Notification notice, Answer answer, Instant now) {
+    private synchronized void handle(Notification notification, Answer answer, Instant now) {
         switch (answer) {
             case Answer.Taken taken -> {
-                queue = queue.delivered(notice, now);
+                queue = queue.delivered(notification, now);
                 status.delivered(now);
             }
             case Answer.NotTaken(String why) -> {
-                queue = queue.failed(notice, now);
+                queue = queue.failed(notification, now);
                 status.failed(why, now);
             }
             case Answer.Unwanted(String why) -> {

@@ -62,10 +62,10 @@ final class RouteStatus {
     }
 
     /** Records notifications that will never arrive. */
-    void lost(Outcome how, int notices, String why, Instant now) {
-        if (notices > 0) {
-            counter.accept(how, notices);
-            emit(notices + " notifications were lost: " + why, now);
+    void lost(Outcome how, int notifications, String why, Instant now) {
+        if (notifications > 0) {
+            counter.accept(how, notifications);
+            emit(notifications + " notifications were lost: " + why, now);
         }
     }
 

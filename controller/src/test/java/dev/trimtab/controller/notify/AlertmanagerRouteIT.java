@@ -7,7 +7,7 @@ import static dev.trimtab.controller.notify.Leader.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimtab.core.event.Event;
-import dev.trimtab.operations.fake.MemoryNotices;
+import dev.trimtab.operations.fake.MemoryNotifications;
 import io.vertx.core.json.JsonObject;
 import java.net.URI;
 import java.nio.file.Path;
@@ -30,7 +30,7 @@ class AlertmanagerRouteIT {
     @TempDir
     Path folder;
 
-    private final MemoryNotices store = new MemoryNotices();
+    private final MemoryNotifications store = new MemoryNotifications();
     /** Slightly ahead of the machine's clock, which Alertmanager uses. */
     private final AtomicReference<Duration> ahead = new AtomicReference<>(Duration.ZERO);
 

@@ -6,7 +6,7 @@ import dev.trimtab.core.port.Leadership;
 import dev.trimtab.core.status.RoundView;
 import dev.trimtab.http.ClientVertx;
 import dev.trimtab.http.Proxies;
-import dev.trimtab.operations.port.NoticeStore;
+import dev.trimtab.operations.port.NotificationStore;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.net.URI;
@@ -39,7 +39,7 @@ final class Leader implements AutoCloseable {
     private volatile RoundView round = Rounds.allHealthy();
     private volatile long fence;
 
-    Leader(Receivers receivers, NoticeStore store, InstantSource clock, long fence) throws IOException {
+    Leader(Receivers receivers, NotificationStore store, InstantSource clock, long fence) throws IOException {
         this.fence = fence;
         notifier = new Notifier(
                 receivers,

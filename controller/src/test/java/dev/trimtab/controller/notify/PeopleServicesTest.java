@@ -8,8 +8,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimtab.core.event.Event;
 import dev.trimtab.operations.fake.ManyNames;
-import dev.trimtab.operations.fake.MemoryNotices;
-import dev.trimtab.operations.port.NoticeStore;
+import dev.trimtab.operations.fake.MemoryNotifications;
+import dev.trimtab.operations.port.NotificationStore;
 import io.vertx.core.json.JsonObject;
 import java.net.URI;
 import java.nio.file.Files;
@@ -37,7 +37,7 @@ class PeopleServicesTest {
     @TempDir
     Path folder;
 
-    private final MemoryNotices store = new MemoryNotices();
+    private final MemoryNotifications store = new MemoryNotifications();
     private final AtomicReference<Instant> now = new AtomicReference<>(Instant.parse("2026-11-24T10:00:00Z"));
     private Receiver receiver;
 
@@ -198,7 +198,7 @@ class PeopleServicesTest {
         receiver.says = "no webhook " + SECRET_PATH + " and no key " + KEY;
         for (Receivers.Service service : List.of(pagerDuty(), new Receivers.Slack(secretUrl()))) {
             // Without a predecessor that has reported the alert to another service.
-            store.keep(7, NoticeStore.State.EMPTY);
+            store.keep(7, NotificationStore.State.EMPTY);
             try (Leader leader = leader(service)) {
                 leader.sees(withFailingWrites(allHealthy()));
                 await().until(() -> !leader.events.isEmpty());

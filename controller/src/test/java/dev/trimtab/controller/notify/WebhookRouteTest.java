@@ -7,7 +7,7 @@ import static dev.trimtab.controller.notify.Leader.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimtab.core.event.Event;
-import dev.trimtab.operations.fake.MemoryNotices;
+import dev.trimtab.operations.fake.MemoryNotifications;
 import dev.trimtab.operations.status.EmergencySignIns;
 import io.netty.pkitesting.CertificateBuilder;
 import io.netty.pkitesting.X509Bundle;
@@ -40,7 +40,7 @@ class WebhookRouteTest {
     @TempDir
     Path folder;
 
-    private final MemoryNotices store = new MemoryNotices();
+    private final MemoryNotifications store = new MemoryNotifications();
     private final AtomicReference<Instant> now = new AtomicReference<>(Instant.parse("2026-11-24T10:00:00Z"));
     private Receiver receiver;
     private Path keys;

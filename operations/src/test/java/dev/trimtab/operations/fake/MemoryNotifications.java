@@ -1,10 +1,10 @@
 package dev.trimtab.operations.fake;
 
 import dev.trimtab.core.port.StoreException;
-import dev.trimtab.operations.port.NoticeStore;
+import dev.trimtab.operations.port.NotificationStore;
 
 /** A notification store in memory that can be unavailable. */
-public final class MemoryNotices implements NoticeStore {
+public final class MemoryNotifications implements NotificationStore {
     private State state = State.EMPTY;
     private long highest;
     private boolean away;

@@ -8,7 +8,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** Stores alerts and waiting notifications for the next leader. */
-public interface NoticeStore {
+public interface NotificationStore {
     /**
      * Everything that is stored.
      *

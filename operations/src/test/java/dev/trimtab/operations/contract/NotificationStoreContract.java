@@ -6,8 +6,8 @@ import dev.trimtab.operations.alert.Alert;
 import dev.trimtab.operations.alert.AlertState;
 import dev.trimtab.operations.alert.Notification;
 import dev.trimtab.operations.alert.NotificationQueue;
-import dev.trimtab.operations.port.NoticeStore;
-import dev.trimtab.operations.port.NoticeStore.State;
+import dev.trimtab.operations.port.NotificationStore;
+import dev.trimtab.operations.port.NotificationStore.State;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -15,15 +15,15 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** The tests for every {@link NoticeStore}. */
-public abstract class NoticeStoreContract {
+/** The tests for every {@link NotificationStore}. */
+public abstract class NotificationStoreContract {
     protected static final Instant NOW = Instant.parse("2026-11-25T10:00:00Z");
 
     /** The store under test. */
-    protected abstract NoticeStore store();
+    protected abstract NotificationStore store();
 
     /** The same store after a restart of the controller. */
-    protected abstract NoticeStore reopened();
+    protected abstract NotificationStore reopened();
 
     private static State state(String subject) {
         Alert situation =
