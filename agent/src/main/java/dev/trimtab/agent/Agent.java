@@ -216,10 +216,10 @@ public final class Agent implements AutoCloseable {
             references = control.begin(now());
             round = control.round();
         }
-        references.forEach(reference -> lookAtControl(round, reference));
+        references.forEach(reference -> probeControl(round, reference));
     }
 
-    private void lookAtControl(int round, Check reference) {
+    private void probeControl(int round, Check reference) {
         prober.probe(reference, ProbeResult.Turn.CONFIRMATION).whenComplete((probed, bug) -> {
             if (bug != null) {
                 LOG.error(
@@ -236,7 +236,7 @@ public final class Agent implements AutoCloseable {
                             PhaseDurations.NONE,
                             "no result");
             if (controlSeen(round, result) == ControlGroup.Step.AGAIN) {
-                Timers.after(pacing, Duration.ZERO, () -> lookAtControl(round, reference));
+                Timers.after(pacing, Duration.ZERO, () -> probeControl(round, reference));
             }
         });
     }

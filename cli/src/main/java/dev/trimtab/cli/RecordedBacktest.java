@@ -114,7 +114,7 @@ final class RecordedBacktest {
                         Locale.ROOT,
                         "| recorded | | %d | | | | | %.2f |%n",
                         really.moves().size(),
-                        really.failedLookMinutes()));
+                        really.failedProbeMinutes()));
         result.replays()
                 .forEach((word, replay) -> out.printf(
                         Locale.ROOT,
@@ -126,7 +126,7 @@ final class RecordedBacktest {
                         replay.held().size(),
                         falseMoves(replay),
                         replay.unhealthyShareMinutes(),
-                        replay.failedLookMinutes()));
+                        replay.failedProbeMinutes()));
         result.published().ifPresent(really -> moves("recorded", really));
         result.replays().forEach((word, replay) -> {
             moves(word, replay);

@@ -212,7 +212,7 @@ final class EnrolRoutes {
                     .put("authorities", issued.authorities())
                     .put("controllerKey", issued.controllerKey())
                     .put("at", now.toString())
-                    .put("note", entries.standing(new VantageId(invitation.vantage()), signingKey));
+                    .put("note", entries.whetherReportsCount(new VantageId(invitation.vantage()), signingKey));
         } catch (ApiProblem failed) {
             invitations.restore(secret, invitation);
             throw failed;

@@ -76,7 +76,7 @@ final class VantageEntries {
     }
 
     /** Whether the reports of a vantage count that signs with this key, and what to do otherwise. */
-    String standing(VantageId vantage, String publicKey) {
+    String whetherReportsCount(VantageId vantage, String publicKey) {
         Optional<String> configured =
                 declared(vantage).flatMap(VantageSpec::publicKey).map(key -> KeyPem.base64(KeyPem.readBase64(key)));
         if (configured.isEmpty()

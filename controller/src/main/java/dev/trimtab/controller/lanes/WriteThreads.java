@@ -35,7 +35,7 @@ public final class WriteThreads implements WriteLanes, AutoCloseable {
      * Additional threads for failovers, because other writes can occupy all regular ones while they wait for the
      * provider's rate limit.
      */
-    static final int MORE_FOR_ESCAPES = 4;
+    static final int MORE_FOR_FAILOVERS = 4;
 
     /** Limit of names that are verified in parallel. */
     static final int VERIFIED_AT_ONCE = 32;
@@ -180,7 +180,7 @@ public final class WriteThreads implements WriteLanes, AutoCloseable {
     /** The number of threads for writes of this urgency; none for a provider that was removed. */
     private static int limit(int lanes, Urgency urgency) {
         return switch (urgency) {
-            case ESCAPE -> lanes == 0 ? 0 : lanes + MORE_FOR_ESCAPES;
+            case ESCAPE -> lanes == 0 ? 0 : lanes + MORE_FOR_FAILOVERS;
             case NEWS -> lanes;
             case ROUTINE -> lanes - RESERVED_FOR_CHANGES;
         };

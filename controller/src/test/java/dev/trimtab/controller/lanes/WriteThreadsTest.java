@@ -58,7 +58,7 @@ class WriteThreadsTest {
             }
             assertThat(start(lanes, NARROW, 4, Urgency.NEWS)).isFalse();
 
-            for (int name = 4; name < 4 + WriteThreads.MORE_FOR_ESCAPES; name++) {
+            for (int name = 4; name < 4 + WriteThreads.MORE_FOR_FAILOVERS; name++) {
                 assertThat(start(lanes, NARROW, name, Urgency.ESCAPE)).isTrue();
             }
             assertThat(start(lanes, NARROW, 99, Urgency.ESCAPE)).isFalse();
@@ -102,7 +102,7 @@ class WriteThreadsTest {
         List<String> ran = new CopyOnWriteArrayList<>();
         CountDownLatch first = new CountDownLatch(1);
         try (WriteThreads lanes = new WriteThreads(provider -> 4, () -> {})) {
-            for (int name = 1; name < 4 + WriteThreads.MORE_FOR_ESCAPES; name++) {
+            for (int name = 1; name < 4 + WriteThreads.MORE_FOR_FAILOVERS; name++) {
                 assertThat(start(lanes, NARROW, name, Urgency.ESCAPE)).isTrue();
             }
             offer(lanes, "first", Urgency.ESCAPE, () -> awaitEnd(first));

@@ -48,7 +48,7 @@ public record Alert(Kind kind, String subject, Instant since, int names, String 
         OVERLOADED("overloaded", Event.Severity.ALARM, Duration.ofMinutes(3), Sentence.HAS_ROOM_AGAIN),
         /**
          * Requests of users fail for a longer time, and no failover helps. The delay leaves out short disturbances, and faults that
-         * automation escapes.
+         * a failover ends.
          */
         ERRORS("errors", Event.Severity.WARNING, Duration.ofMinutes(10), Sentence.FAIL_NO_LONGER),
         /** Another writer changes our records. */

@@ -128,7 +128,7 @@ final class AlarmEvents {
     }
 
     /**
-     * Reports an event when vantages report but all of them are ejected. Without it, this looks like any lost quorum.
+     * Reports an event when vantages report but all of them are muted. Without it, this looks like any lost quorum.
      */
     private void controlGroups(RoundView round, long fresh, Instant now) {
         boolean noneCounts = round.vantages().values().stream()

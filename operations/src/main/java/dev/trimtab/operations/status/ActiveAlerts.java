@@ -153,8 +153,8 @@ public final class ActiveAlerts {
             if (name.publication().isEmpty()) {
                 continue;
             }
-            name.targetStates().byRegionAndCdn().forEach((key, standing) -> {
-                if (standing.state() instanceof TargetState.In) {
+            name.targetStates().byRegionAndCdn().forEach((key, targetState) -> {
+                if (targetState.state() instanceof TargetState.In) {
                     return;
                 }
                 if (name.spec().target(key.cdn()).isEmpty()) {
@@ -164,7 +164,7 @@ public final class ActiveAlerts {
                 if (blocked.getOrDefault(name.spec().name(), Set.of()).contains(key)) {
                     unclear.add(Alert.key(Kind.FAILOVER, key.cdn().value()));
                 } else if (name.spec().automation() != Automation.OBSERVE) {
-                    failover(name, key, standing.state());
+                    failover(name, key, targetState.state());
                 } else if (hasReducedShare(name, key)) {
                     keptAway(name, key);
                 }

@@ -184,8 +184,8 @@ public record Explanation(
         };
     }
 
-    private static String targetState(StateWithRelapses standing, Instant now) {
-        return switch (standing.state()) {
+    private static String targetState(StateWithRelapses targetState, Instant now) {
+        return switch (targetState.state()) {
             case TargetState.In in -> "; gets users by its weight";
             case TargetState.Out out ->
                 "; out since " + out.since().truncatedTo(ChronoUnit.SECONDS) + ", "

@@ -98,8 +98,8 @@ public final class Impacts {
 
     /** CDNs that failed before they were removed from the configuration, while providers or caches still send users there. */
     private void removed(NameView name, SortedMap<RegionId, SortedMap<CdnId, TargetFault>> found) {
-        name.targetStates().byRegionAndCdn().forEach((key, standing) -> {
-            if (standing.state() instanceof TargetState.Out
+        name.targetStates().byRegionAndCdn().forEach((key, targetState) -> {
+            if (targetState.state() instanceof TargetState.Out
                     && name.spec().target(key.cdn()).isEmpty()
                     && name.verdicts().containsKey(key.region())
                     && AnsweredShares.of(round, name, key.region()).users(key.cdn()) > 0) {

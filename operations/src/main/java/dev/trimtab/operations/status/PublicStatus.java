@@ -167,9 +167,9 @@ public record PublicStatus(Instant at, State state, List<Service> services, int 
                 // Automation moves no users of this name, so the remembered states say nothing about them.
                 return worst;
             }
-            for (StateWithRelapses standing :
+            for (StateWithRelapses targetState :
                     name.targetStates().byRegionAndCdn().values()) {
-                worst = worst.or(of(standing.state()));
+                worst = worst.or(of(targetState.state()));
             }
             return worst;
         }

@@ -24,7 +24,7 @@ public class TokenBucket {
     private int size;
     private int reserved;
     private long stepNanos;
-    private int escapes;
+    private int failovers;
     private long lastNow;
     /** When all tokens will be available again. Each token moves this time by one step. */
     private long full;
@@ -80,15 +80,15 @@ public class TokenBucket {
      */
     public final Optional<Duration> take(Supplier<Priority> priority, Duration most) {
         Deadline deadline = Deadline.in(most);
-        boolean escape = false;
+        boolean failover = false;
         lock.lock();
         try {
             while (true) {
-                if (!escape && priority.get() == Priority.ESCAPE) {
-                    escape = true;
-                    escapes++;
+                if (!failover && priority.get() == Priority.ESCAPE) {
+                    failover = true;
+                    failovers++;
                 }
-                long wait = waitNanos(escape ? Priority.ESCAPE : Priority.ORDINARY, now());
+                long wait = waitNanos(failover ? Priority.ESCAPE : Priority.ORDINARY, now());
                 if (wait <= 0) {
                     full += stepNanos;
                     return Optional.empty();
@@ -102,7 +102,7 @@ public class TokenBucket {
             Thread.currentThread().interrupt();
             return Optional.of(CHECK_EVERY);
         } finally {
-            escapes -= escape ? 1 : 0;
+            failovers -= failover ? 1 : 0;
             changed.signalAll();
             lock.unlock();
         }
@@ -112,7 +112,7 @@ public class TokenBucket {
     final long waitNanos(Priority priority, long now) {
         long wait = full - now - (size - reserved(priority) - 1L) * stepNanos;
         // The next token is reserved for the waiting failover.
-        return priority == Priority.ORDINARY && escapes > 0 ? Math.max(wait, stepNanos) : wait;
+        return priority == Priority.ORDINARY && failovers > 0 ? Math.max(wait, stepNanos) : wait;
     }
 
     private int reserved(Priority priority) {

@@ -44,14 +44,14 @@ class CallBudgetTest {
     @Test
     void a_waiting_failover_goes_before_all_other_calls() {
         atOnce(Priority.ESCAPE);
-        CompletableFuture<Boolean> escape =
+        CompletableFuture<Boolean> failover =
                 CompletableFuture.supplyAsync(() -> budget.acquire(() -> Priority.ESCAPE, Duration.ofHours(1)));
         Awaitility.await().until(() -> budget.waitNanos(Priority.ORDINARY, Long.MAX_VALUE / 2) > 0);
 
         now.addAndGet(4 * STEP);
 
         assertThat(budget.acquire(() -> Priority.ORDINARY, Duration.ZERO)).isFalse();
-        assertThat(escape.join()).isTrue();
+        assertThat(failover.join()).isTrue();
     }
 
     @Test

@@ -45,12 +45,12 @@ class GtmFaultsTest extends GtmTestCase {
     void the_last_calls_are_reserved_for_failovers() {
         write(set(NAME, 1, 5_000, 5_000));
         Change back = planned(provider, set(NAME, 2, 6_000, 4_000));
-        Change escape = planned(provider, set(NAME, 2, 0, 10_000));
+        Change failover = planned(provider, set(NAME, 2, 0, 10_000));
         service.left(90);
         read(provider, NAME);
 
         assertThat(provider.apply(back, LONG)).isInstanceOf(WriteResult.Throttled.class);
-        assertThat(provider.apply(escape, Priority.ESCAPE, LONG)).isEqualTo(new WriteResult.Accepted());
+        assertThat(provider.apply(failover, Priority.ESCAPE, LONG)).isEqualTo(new WriteResult.Accepted());
     }
 
     @Test

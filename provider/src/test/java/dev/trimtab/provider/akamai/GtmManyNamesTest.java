@@ -65,7 +65,7 @@ class GtmManyNamesTest extends GtmTestCase {
         List<Change> returns = names.subList(0, 11).stream()
                 .map(name -> planned(provider, set(name, 2, 6_000, 4_000)))
                 .toList();
-        Change escape = planned(provider, set(names.get(11), 2, 0, 10_000));
+        Change failover = planned(provider, set(names.get(11), 2, 0, 10_000));
         long before = writes();
         service.hold();
         List<Thread> threads = new ArrayList<>();
@@ -75,7 +75,7 @@ class GtmManyNamesTest extends GtmTestCase {
                 .skip(1)
                 .forEach(change -> threads.add(Thread.ofVirtual().start(() -> provider.apply(change, LONG))));
         await().until(() -> threads.stream().allMatch(thread -> thread.getState() == Thread.State.TIMED_WAITING));
-        threads.add(Thread.ofVirtual().start(() -> provider.apply(escape, Priority.ESCAPE, LONG)));
+        threads.add(Thread.ofVirtual().start(() -> provider.apply(failover, Priority.ESCAPE, LONG)));
         await().until(() -> threads.getLast().getState() == Thread.State.TIMED_WAITING);
 
         service.release();

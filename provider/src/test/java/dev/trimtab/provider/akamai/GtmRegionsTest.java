@@ -97,11 +97,11 @@ class GtmRegionsTest extends GtmTestCase {
         write(europeanShares(1, 8_000, 2_000));
         long before = writes();
 
-        RecordSet escape = europeanShares(2, 0, 10_000);
-        assertThat(write(escape)).isEqualTo(new WriteResult.Accepted());
+        RecordSet failover = europeanShares(2, 0, 10_000);
+        assertThat(write(failover)).isEqualTo(new WriteResult.Accepted());
 
         assertThat(writes() - before).isEqualTo(1);
-        assertThat(read(provider, NAME).holds(escape)).isTrue();
+        assertThat(read(provider, NAME).holds(failover)).isTrue();
     }
 
     @Test
@@ -185,13 +185,13 @@ class GtmRegionsTest extends GtmTestCase {
             service.takeYourTime();
             long before = writes();
 
-            RecordSet escape = europeanShares(2, 0, 10_000);
-            assertThat(later.apply(planned(later, escape), LONG))
+            RecordSet failover = europeanShares(2, 0, 10_000);
+            assertThat(later.apply(planned(later, failover), LONG))
                     .as("without waiting for new properties to become active")
                     .isEqualTo(new WriteResult.Accepted());
 
             assertThat(writes() - before).isEqualTo(1);
-            assertThat(read(later, NAME).holds(escape)).isTrue();
+            assertThat(read(later, NAME).holds(failover)).isTrue();
             assertThat(later.retire(read(later, NAME), LONG)).isEqualTo(new WriteResult.Accepted());
             assertThat(service.look("www")).isEmpty();
             service.propagate();

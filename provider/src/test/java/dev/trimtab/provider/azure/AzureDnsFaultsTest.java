@@ -235,12 +235,12 @@ class AzureDnsFaultsTest extends AzureTestCase {
     void a_target_without_ipv6_can_take_over_and_return_without_a_deletion() throws IOException {
         for (SteeredName name : List.of(RECORD, TOP)) {
             write(addresses(name, 1, 10_000));
-            RecordSet escape = only(name, "192.0.2.99", 2);
+            RecordSet failover = only(name, "192.0.2.99", 2);
 
-            assertThat(write(escape)).isEqualTo(new WriteResult.Accepted());
+            assertThat(write(failover)).isEqualTo(new WriteResult.Accepted());
 
-            assertThat(read(provider, name).holds(escape)).isTrue();
-            assertThat(read(provider, name).holds(escape)).as("read again").isTrue();
+            assertThat(read(provider, name).holds(failover)).isTrue();
+            assertThat(read(provider, name).holds(failover)).as("read again").isTrue();
             assertThat(service.records().answers(name.equals(TOP) ? "@" : "www"))
                     .containsExactly("192.0.2.99");
             assertThat(write(addresses(name, 3, 10_000))).isEqualTo(new WriteResult.Accepted());

@@ -37,8 +37,8 @@ class RecordCacheTest {
                 CompletableFuture.supplyAsync(() -> cache.lookUp("a", CallContext.of(Priority.ORDINARY, LONG)));
         await().untilTrue(listing);
 
-        Result<List<ObjectNode>> escape = cache.lookUp("b", CallContext.of(Priority.ESCAPE, LONG));
+        Result<List<ObjectNode>> failover = cache.lookUp("b", CallContext.of(Priority.ESCAPE, LONG));
 
-        assertThat(List.of(look.join(), escape)).containsOnly(Result.of(List.of()));
+        assertThat(List.of(look.join(), failover)).containsOnly(Result.of(List.of()));
     }
 }

@@ -59,12 +59,12 @@ class CloudflareFaultsTest extends CloudflareTestCase<CloudflareProvider> {
         assertThat(service.calls()).hasSize(calls);
 
         assertThat(provider.read(NAME, Priority.ESCAPE, LONG)).isInstanceOf(ReadResult.Read.class);
-        Change escape = ((Proposal.Write) provider.plan(set(NAME, 2, 0, 10_000), held)).change();
-        assertThat(provider.apply(escape, Priority.ESCAPE, LONG)).isEqualTo(new WriteResult.Accepted());
+        Change failover = ((Proposal.Write) provider.plan(set(NAME, 2, 0, 10_000), held)).change();
+        assertThat(provider.apply(failover, Priority.ESCAPE, LONG)).isEqualTo(new WriteResult.Accepted());
 
         ahead = Duration.ofSeconds(31);
         service.left(1_200);
-        assertThat(read(provider, NAME).holds(escape.wanted())).isTrue();
+        assertThat(read(provider, NAME).holds(failover.wanted())).isTrue();
     }
 
     @Test

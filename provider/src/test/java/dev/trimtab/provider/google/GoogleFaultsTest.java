@@ -306,12 +306,12 @@ class GoogleFaultsTest extends GoogleTestCase {
             write(addresses(name, 1, 10_000));
             WeightedAnswer v4 = new WeightedAnswer(
                     cdn(1), new Answer.Addresses(List.of(InetAddress.getByName("192.0.2.99"))), 10_000);
-            RecordSet escape = new RecordSet(
+            RecordSet failover = new RecordSet(
                     name, RecordType.ADDRESS, TTL, List.of(v4), new OwnershipMark(OWNER, new Generation(1, 2)));
 
-            assertThat(write(escape)).isEqualTo(new WriteResult.Accepted());
+            assertThat(write(failover)).isEqualTo(new WriteResult.Accepted());
 
-            assertThat(read(provider, name).holds(escape)).isTrue();
+            assertThat(read(provider, name).holds(failover)).isTrue();
             assertThat(service.zone().look(name.value())).doesNotContain("AAAA");
             RecordSet back = addresses(name, 3, 10_000);
             assertThat(write(back)).isEqualTo(new WriteResult.Accepted());

@@ -138,12 +138,12 @@ class Ns1FaultsTest extends Ns1TestCase {
         write(addresses(NAME, 1, 10_000));
         WeightedAnswer v4 =
                 new WeightedAnswer(cdn(1), new Answer.Addresses(List.of(InetAddress.getByName("192.0.2.99"))), 10_000);
-        RecordSet escape = new RecordSet(
+        RecordSet failover = new RecordSet(
                 NAME, RecordType.ADDRESS, TTL, List.of(v4), new OwnershipMark(OWNER, new Generation(1, 2)));
 
-        assertThat(write(escape)).isEqualTo(new WriteResult.Accepted());
+        assertThat(write(failover)).isEqualTo(new WriteResult.Accepted());
 
-        assertThat(read(provider, NAME).holds(escape))
+        assertThat(read(provider, NAME).holds(failover))
                 .as("%s", read(provider, NAME))
                 .isTrue();
         assertThat(service.writeCalls()).last().hasToString("DELETE /v1/zones/steer.example/www.steer.example/AAAA");

@@ -25,11 +25,11 @@ class Ns1RateLimitsTest extends Ns1TestCase {
         while (tokens.acquire(Call.CREATE, () -> Priority.ORDINARY, AT_ONCE).isEmpty()) {
             ordinary++;
         }
-        int escapes = 0;
+        int failovers = 0;
         while (tokens.acquire(Call.CREATE, () -> Priority.ESCAPE, AT_ONCE).isEmpty()) {
-            escapes++;
+            failovers++;
         }
-        assertThat(List.of(ordinary, escapes)).isEqualTo(List.of(50, 50));
+        assertThat(List.of(ordinary, failovers)).isEqualTo(List.of(50, 50));
         assertThat(tokens.acquire(Call.CREATE, () -> Priority.ESCAPE, AT_ONCE).orElseThrow())
                 .isBetween(Duration.ofSeconds(1), Duration.ofSeconds(2));
         assertThat(tokens.acquire(Call.UPDATE, () -> Priority.ORDINARY, AT_ONCE))

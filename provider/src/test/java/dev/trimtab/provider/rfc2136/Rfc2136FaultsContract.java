@@ -141,12 +141,12 @@ abstract class Rfc2136FaultsContract extends Rfc2136TestCase {
         write(addresses(name, 1, 10_000));
         WeightedAnswer v4 =
                 new WeightedAnswer(cdn(1), new Answer.Addresses(List.of(InetAddress.getByName("192.0.2.99"))), 10_000);
-        RecordSet escape = new RecordSet(
+        RecordSet failover = new RecordSet(
                 name, RecordType.ADDRESS, TTL, List.of(v4), new OwnershipMark(OWNER, new Generation(1, 2)));
 
-        write(escape);
+        write(failover);
 
-        assertThat(read(name).holds(escape)).isTrue();
+        assertThat(read(name).holds(failover)).isTrue();
         assertThat(sections(dns(name), Type.AAAA)).isEqualTo("[]");
         RecordSet back = write(addresses(name, 3, 10_000));
         assertThat(read(name).holds(back)).isTrue();

@@ -15,7 +15,7 @@ import java.util.Optional;
  * @param writes changes that DNS providers accepted
  * @param held decisions stopped by a safety rule or missing knowledge, each counted once
  * @param unhealthyShareMinutes minutes of share on targets that the configuration itself considered unhealthy
- * @param failedLookMinutes minutes of share multiplied by the ratio of failed probes: an estimate of bad user-minutes
+ * @param failedProbeMinutes minutes of share multiplied by the ratio of failed probes: an estimate of bad user-minutes
  */
 public record BacktestResult(
         List<ReportedEvent> verdicts,
@@ -24,7 +24,7 @@ public record BacktestResult(
         List<ReportedEvent> held,
         List<ReportedEvent> alarms,
         double unhealthyShareMinutes,
-        double failedLookMinutes) {
+        double failedProbeMinutes) {
     /** An event and its sentence. */
     public record ReportedEvent(Instant at, Optional<SteeredName> name, String type, String sentence) {}
 

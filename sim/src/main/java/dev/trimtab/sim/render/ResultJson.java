@@ -65,11 +65,11 @@ public final class ResultJson {
             .fields(
                     Backtested.class,
                     "from=result.from to=result.to reports recorded? configurations=result.replays notes=result.notes")
-            .fields(Recorded.class, "moves=result.moves failedLookMinutes=result.failedLookMinutes")
+            .fields(Recorded.class, "moves=result.moves failedLookMinutes=result.failedProbeMinutes")
             .fields(
                     BacktestResult.class,
                     "verdictChanges=verdicts.size dnsWrites=writes falseMoves undecidableMoves"
-                            + " unhealthyShareMinutes failedLookMinutes moves verdicts held alarms")
+                            + " unhealthyShareMinutes failedLookMinutes=failedProbeMinutes moves verdicts held alarms")
             .as(BacktestResult.Moved.class, Moved::of)
             .fields(
                     Moved.class,

@@ -57,9 +57,9 @@ final class BacktestTest {
                 .singleElement()
                 .satisfies(move -> assertThat(move.at()).isEqualTo(Tape.at(300)));
         // Half of the users for three minutes.
-        assertThat(published.failedLookMinutes()).isCloseTo(1.5, within(0.1));
-        assertThat(quick.failedLookMinutes()).isBetween(0.005, 0.06);
-        assertThat(slow.failedLookMinutes()).isGreaterThan(quick.failedLookMinutes());
+        assertThat(published.failedProbeMinutes()).isCloseTo(1.5, within(0.1));
+        assertThat(quick.failedProbeMinutes()).isBetween(0.005, 0.06);
+        assertThat(slow.failedProbeMinutes()).isGreaterThan(quick.failedProbeMinutes());
         assertThat(quick.unhealthyShareMinutes()).isLessThan(0.05);
         assertThat(result.notes()).isEmpty();
     }
@@ -73,7 +73,7 @@ final class BacktestTest {
 
         assertThat(outcome.moves()).isEmpty();
         assertThat(outcome.writes()).isZero();
-        assertThat(outcome.failedLookMinutes()).isZero();
+        assertThat(outcome.failedProbeMinutes()).isZero();
         assertThat(outcome.held()).isEmpty();
         assertThat(outcome.alarms()).isEmpty();
     }
@@ -91,7 +91,7 @@ final class BacktestTest {
 
         assertThat(outcome.moves()).isEmpty();
         // A third of the probes fail for two minutes on the target of half of the users.
-        assertThat(outcome.failedLookMinutes()).isCloseTo(1.0 / 3, within(0.05));
+        assertThat(outcome.failedProbeMinutes()).isCloseTo(1.0 / 3, within(0.05));
     }
 
     @Test

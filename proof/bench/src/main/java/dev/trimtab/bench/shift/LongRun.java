@@ -38,11 +38,11 @@ final class LongRun {
     private final Engine engine;
     private final SortedMap<String, Instant> suspected = new TreeMap<>();
     private boolean withoutNoise = true;
-    private long escapes;
+    private long failovers;
     private long others;
 
     /** The number of plans that moved shares away from a target, and of all other written plans. */
-    record Outcomes(long days, long escapes, long otherWrites) {}
+    record Outcomes(long days, long failovers, long otherWrites) {}
 
     LongRun(double noise, Duration interval, long seed) {
         this.noise = noise;
@@ -84,7 +84,7 @@ final class LongRun {
                 count(before);
             }
         }
-        return new Outcomes(days, escapes, others);
+        return new Outcomes(days, failovers, others);
     }
 
     private void count(SortedMap<String, Shares> before) {
@@ -94,7 +94,7 @@ final class LongRun {
             }
         }
         if (!withoutNoise && !before.equals(engine.served(ScriptConfiguration.ALL)) && hasConfiguredShares(before)) {
-            escapes++;
+            failovers++;
             others--;
         }
     }

@@ -134,7 +134,7 @@ public final class NoiseMain {
                 hours * peers.size(),
                 theirs,
                 outcomes.days(),
-                outcomes.escapes(),
+                outcomes.failovers(),
                 outcomes.otherWrites(),
                 ours == 0);
     }
