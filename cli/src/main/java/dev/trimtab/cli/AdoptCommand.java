@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.cli.Operation.Request;
 import dev.trimtab.result.FailureText;
+import dev.trimtab.text.Counts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -83,11 +84,11 @@ final class AdoptCommand extends ChangeCommand {
             }
         }
         if (observed > 0) {
-            message(observed + (observed == 1 ? " name" : " names") + " in mode observe left out: adopt them by name");
+            message(Counts.of(observed, "name") + " in mode observe left out: adopt them by name");
         }
         if (!unknown.isEmpty()) {
             message(
-                    unknown.getFirst() + (unknown.size() == 1 ? "" : " and " + (unknown.size() - 1) + " more")
+                    Counts.first(1, unknown)
                             + " left out: it is not known yet who wrote the records. Repeat the command later, or adopt by name");
         }
         if (foreign.isEmpty() && observed == 0 && unknown.isEmpty()) {

@@ -1,11 +1,11 @@
 package dev.trimtab.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.trimtab.config.ProblemText;
 import dev.trimtab.core.port.StoreException;
 import dev.trimtab.operations.audit.AuditLink;
 import dev.trimtab.sim.render.ResultJson;
 import dev.trimtab.store.StoredAudit;
+import dev.trimtab.text.Counts;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.ArrayList;
@@ -45,8 +45,8 @@ final class AuditCommand extends OfflineCommand {
         }
         flaws.forEach(err::println);
         if (flaws.isEmpty()) {
-            err.println(ProblemText.counted(links.size(), "line") + " of "
-                    + ProblemText.counted(chains.size(), "controller") + ": no entry was changed or removed");
+            err.println(Counts.of(links.size(), "line") + " of " + Counts.of(chains.size(), "controller")
+                    + ": no entry was changed or removed");
         }
         return flaws.isEmpty() ? ExitCode.OK : ExitCode.DIFFERENCES;
     }

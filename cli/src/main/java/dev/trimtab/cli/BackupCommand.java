@@ -1,9 +1,9 @@
 package dev.trimtab.cli;
 
-import dev.trimtab.config.ProblemText;
 import dev.trimtab.core.port.StoreException;
 import dev.trimtab.result.FailureText;
 import dev.trimtab.store.Backup;
+import dev.trimtab.text.Counts;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -35,11 +35,11 @@ final class BackupCommand extends OfflineCommand {
     }
 
     static String describe(Backup.Counts counts) {
-        return ProblemText.counted((int) counts.plans(), "plan") + ", "
-                + ProblemText.counted((int) counts.interventions(), "intervention") + ", "
-                + ProblemText.counted((int) counts.drillRuns(), "drill run") + ", "
-                + ProblemText.counted((int) counts.configurations(), "configuration") + ", "
-                + ProblemText.counted((int) counts.decisions(), "decision") + ", "
+        return Counts.of(counts.plans(), "plan") + ", "
+                + Counts.of(counts.interventions(), "intervention") + ", "
+                + Counts.of(counts.drillRuns(), "drill run") + ", "
+                + Counts.of(counts.configurations(), "configuration") + ", "
+                + Counts.of(counts.decisions(), "decision") + ", "
                 + counts.auditEntries() + " of the audit log";
     }
 }

@@ -4,11 +4,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.trimtab.text.Counts;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
 import java.util.stream.StreamSupport;
 
 /** Takes over several names: shows all foreign records in one table, then replaces exactly these. */
@@ -77,11 +77,7 @@ final class ManyAdoptions {
             rows.add(List.of(
                     NamesOrAll.shown(name),
                     Output.text(one.path("provider")),
-                    records.stream()
-                                    .limit(RECORDS_MAX)
-                                    .map(record -> record.replaceFirst("^\\S+ (\\d+) IN ", "$1 "))
-                                    .collect(Collectors.joining(", "))
-                            + (records.size() > RECORDS_MAX ? " and " + (records.size() - RECORDS_MAX) + " more" : ""),
+                    Counts.first(RECORDS_MAX, records, record -> record.replaceFirst("^\\S+ (\\d+) IN ", "$1 ")),
                     Output.text(one.path("becomes"))));
         }));
         if (rows.size() > 1) {
@@ -115,8 +111,7 @@ final class ManyAdoptions {
             Map<String, List<String>> byReason = new LinkedHashMap<>();
             refused.forEach((name, why) ->
                     byReason.computeIfAbsent(why, first -> new ArrayList<>()).add(name));
-            StringBuilder text = new StringBuilder(
-                    refused.size() + (refused.size() == 1 ? " name" : " names") + " cannot be taken over:");
+            StringBuilder text = new StringBuilder(Counts.of(refused.size(), "name") + " cannot be taken over:");
             byReason.forEach((why, names) -> text.append("\n  ")
                     .append(String.join(", ", names))
                     .append(": ")

@@ -2,12 +2,12 @@ package dev.trimtab.cli;
 
 import dev.trimtab.config.ConfigFile;
 import dev.trimtab.config.ConfigResult;
-import dev.trimtab.config.ProblemText;
 import dev.trimtab.core.spec.NameSpec;
 import dev.trimtab.core.spec.Spec;
 import dev.trimtab.sim.engine.EngineSettings;
 import dev.trimtab.sim.engine.RoleMapping;
 import dev.trimtab.sim.replay.Script;
+import dev.trimtab.text.Counts;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.List;
@@ -29,8 +29,7 @@ record PolicyFromConfiguration(Path file, Spec spec, NameSpec name) {
             case ConfigResult.Bad bad -> {
                 bad.problems().forEach(problem -> err.println(file + ": " + problem));
                 throw new CliFailure(
-                        ExitCode.USAGE,
-                        file + ": " + ProblemText.counted(bad.problems().size(), "problem"));
+                        ExitCode.USAGE, file + ": " + Counts.of(bad.problems().size(), "problem"));
             }
         };
     }
@@ -46,7 +45,7 @@ record PolicyFromConfiguration(Path file, Spec spec, NameSpec name) {
                 invalid.problems().forEach(problem -> err.println("--cast: " + problem));
                 throw new CliFailure(
                         ExitCode.USAGE,
-                        "--cast: " + ProblemText.counted(invalid.problems().size(), "problem"));
+                        "--cast: " + Counts.of(invalid.problems().size(), "problem"));
             }
         };
     }

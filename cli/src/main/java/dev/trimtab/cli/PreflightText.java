@@ -4,6 +4,7 @@ import dev.trimtab.core.name.SteeredName;
 import dev.trimtab.core.spec.ProviderSpec;
 import dev.trimtab.provider.check.PreflightFinding;
 import dev.trimtab.provider.check.PreflightFinding.Grade;
+import dev.trimtab.text.Counts;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -41,12 +42,8 @@ final class PreflightText {
         if (problems == 0 && unseen == 0) {
             return "ready for writes" + (count(advice, Grade.WARNING) > 0 ? ", with warnings" : "");
         }
-        return (problems > 0 ? "NOT ready: " + counted(problems, "problem") : "no problem found")
+        return (problems > 0 ? "NOT ready: " + Counts.of(problems, "problem") : "no problem found")
                 + (unseen > 0 ? ", " + unseen + " could not be checked from this machine" : "");
-    }
-
-    private static String counted(long number, String noun) {
-        return number + " " + noun + (number == 1 ? "" : "s");
     }
 
     private static long count(List<PreflightFinding> advice, Grade grade) {

@@ -6,6 +6,7 @@ import dev.trimtab.config.ProblemText;
 import dev.trimtab.sim.replay.Library;
 import dev.trimtab.sim.replay.Script;
 import dev.trimtab.sim.replay.ScriptReader;
+import dev.trimtab.text.Counts;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -31,7 +32,7 @@ final class ReplayScripts {
         }
         if (bad > 0) {
             throw new CliFailure(
-                    ExitCode.USAGE, bad + " of " + ProblemText.counted(files.size(), "script") + " cannot be replayed");
+                    ExitCode.USAGE, bad + " of " + Counts.of(files.size(), "script") + " cannot be replayed");
         }
         return scripts;
     }

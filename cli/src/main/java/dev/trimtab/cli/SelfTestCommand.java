@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.config.AmountParser;
+import dev.trimtab.text.Counts;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -74,8 +75,7 @@ final class SelfTestCommand extends ApiCommand {
             message("passed: a controller is the leader, and the health of the targets is known");
         } else {
             message("passed: a controller is the leader, and at least one target works");
-            message("warning: the health of " + unknown.getFirst()
-                    + (unknown.size() == 1 ? "" : " and " + (unknown.size() - 1) + " more")
+            message("warning: the health of " + Counts.first(1, unknown)
                     + " is unknown; `trimtab health NAME` shows what each vantage sees");
         }
         if (question.isPresent() && !answered(client, question.get(), overview, waiting(forDns))) {

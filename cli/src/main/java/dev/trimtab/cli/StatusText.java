@@ -4,6 +4,7 @@ import static dev.trimtab.cli.Output.percent;
 import static dev.trimtab.cli.Output.text;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.trimtab.text.Counts;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -133,9 +134,7 @@ final class StatusText {
                 String first = text(one.path("names").path(0));
                 long more = one.path("namesInAll").asLong() - 1;
                 boolean named = sentence.contains(NamesOrAll.withoutDot(first));
-                output.paragraph(
-                        "  ",
-                        sentence + (named ? "" : " (" + first + (more > 0 ? " and " + more + " more" : "") + ")"));
+                output.paragraph("  ", sentence + (named ? "" : " (" + first + Counts.andMore(more) + ")"));
             });
         }
     }

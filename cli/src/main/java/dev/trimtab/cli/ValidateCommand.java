@@ -5,7 +5,6 @@ import dev.trimtab.cli.preflight.ZoneQuota;
 import dev.trimtab.config.ConfigFile;
 import dev.trimtab.config.ConfigResult;
 import dev.trimtab.config.Problem;
-import dev.trimtab.config.ProblemText;
 import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.HostName;
 import dev.trimtab.core.name.ProviderId;
@@ -21,6 +20,7 @@ import dev.trimtab.operations.status.UnrehearsedProviders;
 import dev.trimtab.provider.Adapters;
 import dev.trimtab.provider.ProviderTypes;
 import dev.trimtab.provider.adapter.AdapterDefinition;
+import dev.trimtab.text.Counts;
 import io.vertx.core.Vertx;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -66,9 +66,8 @@ final class ValidateCommand extends OfflineCommand {
                 List<Problem> warnings = Stream.concat(good.warnings().stream(), unrehearsed(good.spec(), err).stream())
                         .toList();
                 warnings.forEach(err::println);
-                out.println(
-                        file + ": " + ProblemText.counted(good.spec().names().size(), "name") + ", no error, "
-                                + ProblemText.counted(warnings.size(), "warning"));
+                out.println(file + ": " + Counts.of(good.spec().names().size(), "name") + ", no error, "
+                        + Counts.of(warnings.size(), "warning"));
                 printInternational(good.spec(), out);
                 printUnsupported(good.spec(), out);
                 printQuotas(good.spec(), out);
@@ -77,7 +76,7 @@ final class ValidateCommand extends OfflineCommand {
             }
             case ConfigResult.Bad bad -> {
                 bad.problems().forEach(out::println);
-                err.println(file + ": " + ProblemText.counted(bad.problems().size(), "problem"));
+                err.println(file + ": " + Counts.of(bad.problems().size(), "problem"));
                 yield ExitCode.USAGE;
             }
         };

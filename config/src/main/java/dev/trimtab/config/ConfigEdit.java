@@ -5,11 +5,11 @@ import dev.trimtab.core.spec.NameSpec;
 import dev.trimtab.core.spec.Spec;
 import dev.trimtab.core.status.NameView;
 import dev.trimtab.core.status.RoundView;
+import dev.trimtab.text.Counts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 
 /**
  * Finds out what users would lose through an edited configuration file. The file may have been read while it was half
@@ -93,7 +93,6 @@ public final class ConfigEdit {
 
     /** The first losses, and the number of the others, for a message. */
     public static String listed(List<String> losses) {
-        String first = losses.stream().limit(LISTED_MAX).collect(Collectors.joining(", "));
-        return losses.size() > LISTED_MAX ? first + " and " + (losses.size() - LISTED_MAX) + " more" : first;
+        return Counts.first(LISTED_MAX, losses);
     }
 }

@@ -1,5 +1,6 @@
 package dev.trimtab.config;
 
+import dev.trimtab.text.Counts;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -178,7 +179,7 @@ final class LookalikeCharacters {
                     line,
                     "the " + (what == '\t' ? "tab" : named(what)) + " in column " + column + " is " + how
                             + (how.equals(IGNORED) ? "; delete it" : "; replace it")
-                            + (times == 1 ? "" : " here and in " + ProblemText.counted(times - 1, "more place")));
+                            + (times == 1 ? "" : " here and in " + Counts.of(times - 1, "more place")));
         }
     }
 

@@ -3,6 +3,7 @@ package dev.trimtab.config;
 import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.name.SteeredName;
 import dev.trimtab.core.spec.ProviderSpec;
+import dev.trimtab.text.Counts;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -45,7 +46,7 @@ final class NameFit {
         int tooLong = longest - SteeredName.CHARACTERS_MAX;
         return tooLong > 0 && RECORDS_BY_REGION.contains(provider.type())
                 ? Optional.of(name + " is too long for its per-region records, with which " + there
-                        + " separates regions: shorten it by " + ProblemText.counted(tooLong, "character")
+                        + " separates regions: shorten it by " + Counts.of(tooLong, "character")
                         + ", or omit `regions`")
                 : Optional.empty();
     }

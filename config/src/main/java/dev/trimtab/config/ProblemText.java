@@ -29,11 +29,6 @@ public final class ProblemText {
                 .orElse("");
     }
 
-    /** "1 problem", "2 problems". */
-    public static String counted(int number, String noun) {
-        return number + " " + noun + (number == 1 ? "" : "s");
-    }
-
     /**
      * The most similar known word, with at most a third of its characters changed; the first one of equally similar
      * words.

@@ -12,6 +12,7 @@ import dev.trimtab.core.spec.QuorumSpec;
 import dev.trimtab.core.spec.RegionSpec;
 import dev.trimtab.core.spec.TargetSpec;
 import dev.trimtab.core.spec.VantageSpec;
+import dev.trimtab.text.Counts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -178,7 +179,7 @@ final class SteeringReview {
             if (tooLong > 0 && ProviderSchema.marksBeside(provider)) {
                 reasons.add("the name is too long for the ownership record that provider " + provider.id() + " ("
                         + provider.type() + ") stores at _trimtab.…; shorten it by "
-                        + ProblemText.counted(tooLong, "character"));
+                        + Counts.of(tooLong, "character"));
             }
         }
         providers.forEach(provider -> reasons.addAll(missingDatacenters(provider, regions, targets)));

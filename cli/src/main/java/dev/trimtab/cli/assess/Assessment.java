@@ -8,6 +8,7 @@ import dev.trimtab.cli.assess.Site.Way;
 import dev.trimtab.config.Vendor;
 import dev.trimtab.core.name.HostName;
 import dev.trimtab.dns.query.HostLookup;
+import dev.trimtab.text.Counts;
 import io.netty.util.NetUtil;
 import java.net.Inet6Address;
 import java.time.Duration;
@@ -190,9 +191,7 @@ public record Assessment(
     }
 
     private static String some(Stream<String> all) {
-        List<String> texts = all.toList();
-        return String.join(", ", texts.subList(0, Math.min(HOSTS_SHOWN, texts.size())))
-                + (texts.size() > HOSTS_SHOWN ? " and " + (texts.size() - HOSTS_SHOWN) + " more" : "");
+        return Counts.first(HOSTS_SHOWN, all.toList());
     }
 
     /** What follows from the site's hosts, name servers and headers. */

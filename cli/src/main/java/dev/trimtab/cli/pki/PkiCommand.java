@@ -9,6 +9,7 @@ import dev.trimtab.http.KubernetesApi;
 import dev.trimtab.link.pki.IdentityName;
 import dev.trimtab.link.pki.PkiHosts;
 import dev.trimtab.result.FailureText;
+import dev.trimtab.text.Counts;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -111,10 +112,7 @@ public final class PkiCommand extends CommandGroup {
         @Mixin
         Where where = new Where();
 
-        @Option(
-                names = "--name",
-                paramLabel = "TEXT",
-                description = "The CA's common name (default ${DEFAULT-VALUE}).")
+        @Option(names = "--name", paramLabel = "TEXT", description = "The CA's common name (default ${DEFAULT-VALUE}).")
         String name = "Trimtab CA";
 
         @Option(names = "--days", description = "Days of validity (default ${DEFAULT-VALUE}).")
@@ -261,10 +259,9 @@ public final class PkiCommand extends CommandGroup {
                 int count = where.folder().revoke(identity);
                 command.commandLine()
                         .getOut()
-                        .println(
-                                "revoked " + count + (count == 1 ? " certificate" : " certificates") + " of " + identity
-                                        + " in " + where.folder().revoked()
-                                        + ": gateways that read this file refuse them within a second");
+                        .println("revoked " + Counts.of(count, "certificate") + " of " + identity
+                                + " in " + where.folder().revoked()
+                                + ": gateways that read this file refuse them within a second");
             });
         }
     }

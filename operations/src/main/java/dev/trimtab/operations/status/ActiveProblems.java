@@ -12,6 +12,7 @@ import dev.trimtab.core.verify.Verification;
 import dev.trimtab.operations.status.ActiveProblem.Type;
 import dev.trimtab.operations.text.Sentence;
 import dev.trimtab.operations.text.Times;
+import dev.trimtab.text.Counts;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -165,7 +166,7 @@ public final class ActiveProblems {
     }
 
     private static String names(int count) {
-        return count + (count == 1 ? " name" : " names");
+        return Counts.of(count, "name");
     }
 
     /** The problems that concern one name, the most urgent first. */

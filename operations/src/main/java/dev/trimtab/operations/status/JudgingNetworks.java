@@ -6,6 +6,7 @@ import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.name.VantageId;
 import dev.trimtab.core.spec.VantageSpec;
 import dev.trimtab.core.status.RoundView;
+import dev.trimtab.text.Counts;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -78,7 +79,6 @@ public record JudgingNetworks(int configured, int counting, SortedMap<String, So
     }
 
     private static String some(SortedSet<VantageId> vantages) {
-        String first = vantages.stream().limit(NAMED).map(VantageId::value).collect(Collectors.joining(", "));
-        return vantages.size() > NAMED ? first + " and " + (vantages.size() - NAMED) + " more" : first;
+        return Counts.first(NAMED, vantages, VantageId::value);
     }
 }

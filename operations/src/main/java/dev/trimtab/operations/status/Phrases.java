@@ -8,6 +8,7 @@ import dev.trimtab.core.name.Shares;
 import dev.trimtab.core.name.SteeredName;
 import dev.trimtab.core.safety.RuleResult;
 import dev.trimtab.operations.text.Sentence;
+import dev.trimtab.text.Counts;
 import java.util.Collection;
 import java.util.SortedSet;
 import java.util.stream.Collectors;
@@ -30,8 +31,7 @@ final class Phrases {
 
     /** The first names and the number of others. */
     static String names(SortedSet<SteeredName> names) {
-        String first = names.stream().limit(NAMED).map(SteeredName::withoutDot).collect(Collectors.joining(", "));
-        return names.size() > NAMED ? first + " and " + (names.size() - NAMED) + " more" : first;
+        return Counts.first(NAMED, names, SteeredName::withoutDot);
     }
 
     /**

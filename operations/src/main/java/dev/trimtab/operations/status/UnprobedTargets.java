@@ -8,6 +8,7 @@ import dev.trimtab.core.name.TargetId;
 import dev.trimtab.core.status.NameView;
 import dev.trimtab.core.status.RoundView;
 import dev.trimtab.operations.text.Sentence;
+import dev.trimtab.text.Counts;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -79,7 +80,7 @@ public record UnprobedTargets(Set<TargetId> all, String why) {
     /** For example "No agent can probe beta of www.example.com: 10.1.2.3 is not a public address; …". */
     public String sentence() {
         TargetId first = all.iterator().next();
-        String more = all.size() == 1 ? "" : " and " + (all.size() - 1) + " more";
+        String more = Counts.andMore(all.size() - 1);
         return Sentence.NOT_PROBED.with(
                 "target", first.cdn() + " of " + first.name().withoutDot(), "more", more, "reason", why);
     }

@@ -32,6 +32,7 @@ import dev.trimtab.operations.status.BlockedFailover;
 import dev.trimtab.operations.status.Blocker;
 import dev.trimtab.operations.text.Sentence;
 import dev.trimtab.operations.text.Times;
+import dev.trimtab.text.Counts;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -93,7 +94,7 @@ public record FailureForecast(
 
     /** The forecast in one or two sentences. */
     public String sentence() {
-        String users = "users of " + names + (names == 1 ? " name" : " names");
+        String users = "users of " + Counts.of(names, "name");
         if (time.isEmpty()) {
             return "If " + cdn + " failed now, its " + users + " would stay there and get errors.";
         }
@@ -365,10 +366,7 @@ public record FailureForecast(
         }
 
         private static String which(SortedSet<SteeredName> some, int all) {
-            return some.size() == all
-                    ? ""
-                    : " (" + some.first().withoutDot() + (some.size() == 1 ? "" : " and " + (some.size() - 1) + " more")
-                            + ")";
+            return some.size() == all ? "" : " (" + Counts.first(1, some, SteeredName::withoutDot) + ")";
         }
 
         private static NameView with(NameView name, UnaryOperator<Verdict> change) {

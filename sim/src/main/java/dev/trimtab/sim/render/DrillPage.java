@@ -16,6 +16,7 @@ import dev.trimtab.operations.drill.DrillResults;
 import dev.trimtab.operations.drill.DrillRun;
 import dev.trimtab.operations.drill.Exposure;
 import dev.trimtab.operations.drill.FailoverCourse;
+import dev.trimtab.text.Counts;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -264,7 +265,7 @@ public final class DrillPage {
                     "p",
                     "Of " + run.drill().name() + " as the first of "
                             + names.subList(0, Math.min(names.size(), NAMES_MAX))
-                            + (names.size() > NAMES_MAX ? " and " + (names.size() - NAMES_MAX) + " more" : ""));
+                            + Counts.andMore(names.size() - NAMES_MAX));
         }
         HtmlPage.head(out, "region", "before", "during");
         run.before()

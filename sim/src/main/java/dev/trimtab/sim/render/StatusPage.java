@@ -1,6 +1,7 @@
 package dev.trimtab.sim.render;
 
 import dev.trimtab.operations.status.PublicStatus;
+import dev.trimtab.text.Counts;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -60,8 +61,7 @@ public final class StatusPage {
 
     private static String concerned(PublicStatus.Incident incident) {
         String named = incident.hosts().stream().map(Object::toString).collect(Collectors.joining(", "));
-        int others = incident.inAll() - incident.hosts().size();
-        return others > 0 ? named + " and " + others + " more" : named;
+        return named + Counts.andMore(incident.inAll() - incident.hosts().size());
     }
 
     private static String since(Optional<Instant> at) {

@@ -1,7 +1,7 @@
 package dev.trimtab.sim.render;
 
-import dev.trimtab.config.ProblemText;
 import dev.trimtab.sim.trial.TrialReport;
+import dev.trimtab.text.Counts;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -13,7 +13,7 @@ public final class TrialPage {
 
     public static String of(TrialReport report) {
         return HtmlPage.of("Trial report", out -> {
-            out.element("h1", "Trial of " + ProblemText.counted(report.names().size(), "name"));
+            out.element("h1", "Trial of " + Counts.of(report.names().size(), "name"));
             out.element("p", TrialText.summary(report), "class", "lead");
             out.element("p", TrialText.period(report) + ". Nothing was written. Times are UTC.");
             course(out, report);

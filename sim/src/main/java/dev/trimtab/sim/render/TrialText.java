@@ -1,7 +1,7 @@
 package dev.trimtab.sim.render;
 
-import dev.trimtab.config.ProblemText;
 import dev.trimtab.sim.trial.TrialReport;
+import dev.trimtab.text.Counts;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
@@ -17,7 +17,7 @@ public final class TrialText {
 
     public static String of(TrialReport report) {
         TrialText out = new TrialText();
-        out.wrapped("", "Trial of " + ProblemText.counted(report.names().size(), "name") + ", " + period(report));
+        out.wrapped("", "Trial of " + Counts.of(report.names().size(), "name") + ", " + period(report));
         out.wrapped("", summary(report));
         out.moves("Moves that automation would have made", report.moves());
         if (!report.intervened().isEmpty()) {

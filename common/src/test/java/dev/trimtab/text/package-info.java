@@ -1,0 +1,4 @@
+@NullMarked
+package dev.trimtab.text;
+
+import org.jspecify.annotations.NullMarked;
