@@ -1,4 +1,4 @@
-/** Replaces small files so that they survive a crash. */
+/** Replaces small files so that they survive a crash, and removes folders. */
 @NullMarked
 package dev.trimtab.file;
 

@@ -1,14 +1,12 @@
 package dev.trimtab.demo;
 
+import dev.trimtab.file.Folders;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
-import java.util.Comparator;
-import java.util.List;
-import java.util.stream.Stream;
 
 /** The only folder in which the demo writes files. Only its owner can read it, and it is removed at the end. */
 record DemoFolder(Path path) implements AutoCloseable {
@@ -44,15 +42,6 @@ record DemoFolder(Path path) implements AutoCloseable {
 
     /** Removes the folder with everything in it. */
     void remove() throws IOException {
-        if (!Files.exists(path)) {
-            return;
-        }
-        List<Path> deepestFirst;
-        try (Stream<Path> all = Files.walk(path)) {
-            deepestFirst = all.sorted(Comparator.reverseOrder()).toList();
-        }
-        for (Path each : deepestFirst) {
-            Files.deleteIfExists(each);
-        }
+        Folders.delete(path);
     }
 }

@@ -1,10 +1,10 @@
 package dev.trimtab.helm;
 
+import dev.trimtab.file.Folders;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.function.BinaryOperator;
 import java.util.stream.Stream;
 
@@ -20,13 +20,7 @@ final class EditedChart {
         Path copy =
                 Path.of("target", name + "-" + ProcessHandle.current().pid()).toAbsolutePath();
         try {
-            if (Files.exists(copy)) {
-                try (Stream<Path> old = Files.walk(copy)) {
-                    for (Path each : old.sorted(Comparator.reverseOrder()).toList()) {
-                        Files.delete(each);
-                    }
-                }
-            }
+            Folders.delete(copy);
             try (Stream<Path> files = Files.walk(Chart.FOLDER)) {
                 for (Path file : files.filter(Files::isRegularFile).toList()) {
                     Path inside = Chart.FOLDER.relativize(file);

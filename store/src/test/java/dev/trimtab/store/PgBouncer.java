@@ -1,6 +1,7 @@
 package dev.trimtab.store;
 
 import dev.trimtab.contract.FreePort;
+import dev.trimtab.file.Folders;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -9,11 +10,9 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 
 /**
  * A real PgBouncer in front of a {@link PostgresServer}, with default settings except for one: each transaction gets
@@ -129,10 +128,8 @@ public final class PgBouncer implements AutoCloseable {
 
     private void end() {
         process.destroyForcibly().onExit().join();
-        try (Stream<Path> files = Files.walk(directory)) {
-            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.deleteIfExists(file);
-            }
+        try {
+            Folders.delete(directory);
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);
         }

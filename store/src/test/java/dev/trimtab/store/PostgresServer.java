@@ -1,6 +1,7 @@
 package dev.trimtab.store;
 
 import dev.trimtab.contract.FreePort;
+import dev.trimtab.file.Folders;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -323,10 +324,8 @@ public final class PostgresServer implements AutoCloseable {
         if (process != null && process.isAlive()) {
             kill();
         }
-        try (Stream<Path> files = Files.exists(directory) ? Files.walk(directory) : Stream.empty()) {
-            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.deleteIfExists(file);
-            }
+        try {
+            Folders.delete(directory);
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);
         }

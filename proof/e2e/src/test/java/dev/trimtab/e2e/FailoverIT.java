@@ -2,6 +2,7 @@ package dev.trimtab.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.trimtab.file.Folders;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -9,7 +10,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -52,11 +52,7 @@ class FailoverIT {
         if (installation != null) {
             installation.close();
         }
-        try (var files = Files.walk(folder)) {
-            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(file);
-            }
-        }
+        Folders.delete(folder);
     }
 
     @Test

@@ -3,11 +3,11 @@ package dev.trimtab.bench.dns;
 import dev.trimtab.bench.load.LoadInstallation;
 import dev.trimtab.bench.load.ProcessStats;
 import dev.trimtab.bench.shift.PowerDnsServer;
+import dev.trimtab.file.Folders;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -82,11 +82,7 @@ public final class DnsMain {
                 }
             }
             Runtime.getRuntime().removeShutdownHook(atExit);
-            try (var files = Files.walk(folder)) {
-                for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                    Files.delete(file);
-                }
-            }
+            Folders.delete(folder);
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.trimtab.bench.load;
 
 import dev.trimtab.cli.pki.PkiCommand;
+import dev.trimtab.file.Folders;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -16,7 +17,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
@@ -314,10 +314,6 @@ public final class LoadInstallation implements AutoCloseable {
         if (keepFolder) {
             return;
         }
-        try (var files = Files.walk(folder)) {
-            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(file);
-            }
-        }
+        Folders.delete(folder);
     }
 }

@@ -5,6 +5,7 @@ import dev.trimtab.bench.load.ProcessStats;
 import dev.trimtab.core.spec.RequestSpec.Connection;
 import dev.trimtab.core.spec.RequestSpec.Scheme;
 import dev.trimtab.demo.DevelopmentCa;
+import dev.trimtab.file.Folders;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -14,7 +15,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -97,11 +97,7 @@ public final class ProbeMain {
                 main.stop(process);
             }
             Runtime.getRuntime().removeShutdownHook(atExit);
-            try (var files = Files.walk(folder)) {
-                for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                    Files.delete(file);
-                }
-            }
+            Folders.delete(folder);
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.trimtab.chaos.environment;
 
+import dev.trimtab.file.Folders;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -97,13 +98,8 @@ final class JavaCommands {
 
     /** Deletes a folder and its contents. */
     static void delete(Path folder) {
-        if (!Files.exists(folder)) {
-            return;
-        }
-        try (Stream<Path> files = Files.walk(folder)) {
-            for (Path file : files.sorted(java.util.Comparator.reverseOrder()).toList()) {
-                Files.deleteIfExists(file);
-            }
+        try {
+            Folders.delete(folder);
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);
         }
