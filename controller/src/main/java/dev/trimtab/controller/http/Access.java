@@ -98,7 +98,7 @@ final class Access {
     }
 
     void check(RoutingContext request) {
-        String path = Optional.ofNullable(request.request().path()).orElse("/");
+        String path = ApiExchange.path(request);
         Optional<String> token = Optional.ofNullable(request.request().getHeader("Authorization"))
                 .filter(header -> header.regionMatches(true, 0, "Bearer ", 0, 7))
                 .map(header -> header.substring(7).strip());
@@ -141,7 +141,7 @@ final class Access {
      * CDNs and names. Reading is not limited.
      */
     void checkLimits(RoutingContext request) {
-        String path = Optional.ofNullable(request.request().path()).orElse("/");
+        String path = ApiExchange.path(request);
         Optional<Permission> needed = permission(request, path).filter(permission -> permission != Permission.VIEW);
         Caller caller = identity(request).caller();
         if (needed.isEmpty() || caller.may(needed.get(), ActionLimit.Action.EVERYTHING)) {
@@ -162,7 +162,7 @@ final class Access {
     }
 
     private void refuse(RoutingContext request, Caller caller, String why, String noted) {
-        String path = Optional.ofNullable(request.request().path()).orElse("/");
+        String path = ApiExchange.path(request);
         String what = request.request().method() + " " + path;
         ApiProblem refusal = new ApiProblem(ApiProblem.Code.FORBIDDEN, what + " " + why);
         request.vertx()

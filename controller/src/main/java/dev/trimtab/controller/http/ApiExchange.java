@@ -82,10 +82,18 @@ final class ApiExchange {
             request.next();
         } else {
             new ApiProblem(ApiProblem.Code.UNSUPPORTED_MEDIA_TYPE, "send Content-Type: application/json")
-                    .answer(
-                            request.response(),
-                            Optional.ofNullable(request.request().path()).orElse("/"));
+                    .answer(request.response(), path(request));
         }
+    }
+
+    /** The path as the client spelled it. */
+    static String path(RoutingContext request) {
+        return Optional.ofNullable(request.request().path()).orElse("/");
+    }
+
+    /** A parameter of the query; empty when the request does not have it. */
+    static Optional<String> query(RoutingContext request, String name) {
+        return Optional.ofNullable(request.request().getParam(name));
     }
 
     /** Whether the request is a dry run. */
@@ -130,9 +138,7 @@ final class ApiExchange {
             try {
                 handler.handle(request);
             } catch (ApiProblem refused) {
-                refused.answer(
-                        request.response(),
-                        Optional.ofNullable(request.request().path()).orElse("/"));
+                refused.answer(request.response(), path(request));
             } catch (RuntimeException bug) {
                 request.fail(500, bug);
             }

@@ -231,8 +231,7 @@ final class ApiOperations {
                                     kind,
                                     ListPage.of(request),
                                     new InterventionRoutes.Filter(
-                                            Optional.ofNullable(
-                                                    request.request().getParam("state")),
+                                            ApiExchange.query(request, "state"),
                                             RequestBody.steered(request),
                                             cdn(request)))));
             answer(kind.word(), request -> {
@@ -457,7 +456,7 @@ final class ApiOperations {
     }
 
     private static Optional<String> cdn(RoutingContext request) {
-        return Optional.ofNullable(request.request().getParam("cdn"));
+        return ApiExchange.query(request, "cdn");
     }
 
     private static String parameter(RoutingContext request, String name) {

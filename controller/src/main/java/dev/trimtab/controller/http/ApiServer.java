@@ -198,13 +198,9 @@ public final class ApiServer implements AutoCloseable {
         request.next();
     }
 
-    private static String path(RoutingContext request) {
-        return Optional.ofNullable(request.request().path()).orElse("/");
-    }
-
     /** Answers with 405 if the contract has the path with other methods, and with 404 otherwise. */
     private void notFound(RoutingContext request) {
-        List<String> methods = contract.methods(path(request));
+        List<String> methods = contract.methods(ApiExchange.path(request));
         if (methods.isEmpty()) {
             fail(request, ApiProblem.Code.NOT_FOUND);
         } else {
@@ -230,7 +226,7 @@ public final class ApiServer implements AutoCloseable {
             request.request().connection().close();
             return;
         }
-        new ApiProblem(code, detail).answer(request.response(), path(request));
+        new ApiProblem(code, detail).answer(request.response(), ApiExchange.path(request));
     }
 
     /** Connects the console to this controller's API, of which it is a client like any other. */

@@ -34,7 +34,7 @@ final class EventRoutes {
     /** Answers at once, or with {@code wait} as soon as there is an event. */
     void list(RoutingContext request) {
         int limit = ListPage.of(request).limit().orElse(LIMIT_DEFAULT);
-        Duration wait = Optional.ofNullable(request.request().getParam("wait"))
+        Duration wait = ApiExchange.query(request, "wait")
                 .flatMap(RequestBody::duration)
                 .orElse(Duration.ZERO);
         Predicate<Event> filter = filter(request);
@@ -140,7 +140,7 @@ final class EventRoutes {
 
     private static Predicate<Event> filter(RoutingContext request) {
         Optional<SteeredName> name = RequestBody.steered(request);
-        Optional<String> cdn = Optional.ofNullable(request.request().getParam("cdn"));
+        Optional<String> cdn = ApiExchange.query(request, "cdn");
         Optional<Instant> since = time(request, "since");
         Optional<Instant> until = time(request, "until");
         return types(request.request().getParam("type"))
@@ -151,7 +151,7 @@ final class EventRoutes {
     }
 
     private static Optional<Instant> time(RoutingContext request, String name) {
-        return Optional.ofNullable(request.request().getParam(name)).map(Instant::parse);
+        return ApiExchange.query(request, name).map(Instant::parse);
     }
 
     /** {@code type=verdict.changed,drain.*}: complete types, or prefixes followed by an asterisk. */

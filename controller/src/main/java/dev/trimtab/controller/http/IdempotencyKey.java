@@ -33,8 +33,7 @@ record IdempotencyKey(String key, String body) {
             throw new ApiProblem(
                     ApiProblem.Code.VALIDATION_FAILED, "Idempotency-Key must be 1 to 255 printable ASCII characters");
         }
-        String path =
-                ApiContract.plain(Optional.ofNullable(request.request().path()).orElse("/"));
+        String path = ApiContract.plain(ApiExchange.path(request));
         JsonObject body = request.body().length() > 0 ? ApiExchange.sent(request) : new JsonObject();
         return Optional.of(new IdempotencyKey(
                 digest(actor + "\n" + path + "\n" + text).substring(0, 16),

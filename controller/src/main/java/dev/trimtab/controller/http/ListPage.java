@@ -16,8 +16,8 @@ import java.util.function.Function;
 record ListPage(Optional<Integer> limit, Optional<String> cursor) {
     static ListPage of(RoutingContext request) {
         return new ListPage(
-                Optional.ofNullable(request.request().getParam("limit")).map(Integer::valueOf),
-                Optional.ofNullable(request.request().getParam("cursor")).filter(text -> !text.isEmpty()));
+                ApiExchange.query(request, "limit").map(Integer::valueOf),
+                ApiExchange.query(request, "cursor").filter(text -> !text.isEmpty()));
     }
 
     /** A position that sorts by time. */

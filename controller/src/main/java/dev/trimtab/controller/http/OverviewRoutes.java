@@ -217,11 +217,10 @@ final class OverviewRoutes {
     private record NameFilter(Optional<String> cdn, Optional<Verdict.State> state, String search)
             implements Predicate<NameView> {
         static NameFilter of(RoutingContext request) {
-            Optional<Verdict.State> state = Optional.ofNullable(
-                            request.request().getParam("state"))
+            Optional<Verdict.State> state = ApiExchange.query(request, "state")
                     .map(word -> Verdict.State.valueOf(word.toUpperCase(Locale.ROOT)));
             return new NameFilter(
-                    Optional.ofNullable(request.request().getParam("cdn")),
+                    ApiExchange.query(request, "cdn"),
                     state,
                     request.request().getParam("search", "").strip().toLowerCase(Locale.ROOT));
         }

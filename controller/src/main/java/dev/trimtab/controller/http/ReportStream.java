@@ -65,7 +65,7 @@ final class ReportStream {
     }
 
     private static Set<SteeredName> names(RoutingContext request, RoundView view) {
-        String text = Optional.ofNullable(request.request().getParam("names")).orElse("");
+        String text = ApiExchange.query(request, "names").orElse("");
         Set<SteeredName> names = new TreeSet<>();
         for (String one : text.isEmpty() ? new String[0] : text.split(",", -1)) {
             names.add(view.names().keySet().stream()

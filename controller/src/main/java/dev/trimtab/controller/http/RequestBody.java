@@ -60,7 +60,7 @@ abstract class RequestBody {
     /** Reads the parameter {@code name}, with or without a trailing dot. */
     static Optional<SteeredName> steered(RoutingContext request) {
         try {
-            return Optional.ofNullable(request.request().getParam("name")).map(SteeredName::of);
+            return ApiExchange.query(request, "name").map(SteeredName::of);
         } catch (IllegalArgumentException malformed) {
             throw new ApiProblem(ApiProblem.Code.VALIDATION_FAILED, "name must be a DNS name");
         }

@@ -92,11 +92,10 @@ final class TimelineRoutes {
 
     void answer(RoutingContext request) {
         Query query = new Query(
-                Optional.ofNullable(request.request().getParam("kind"))
-                        .map(word -> Kind.valueOf(word.toUpperCase(Locale.ROOT))),
+                ApiExchange.query(request, "kind").map(word -> Kind.valueOf(word.toUpperCase(Locale.ROOT))),
                 RequestBody.steered(request),
-                Optional.ofNullable(request.request().getParam("cdn")).filter(text -> !text.isEmpty()),
-                Optional.ofNullable(request.request().getParam("before"))
+                ApiExchange.query(request, "cdn").filter(text -> !text.isEmpty()),
+                ApiExchange.query(request, "before")
                         .filter(text -> !text.isEmpty())
                         .map(Position::parse)
                         .orElse(Position.NEWEST),
