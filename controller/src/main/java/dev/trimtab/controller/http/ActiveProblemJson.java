@@ -78,11 +78,6 @@ final class ActiveProblemJson {
     }
 
     private static String path(Intervention intervention) {
-        return "/v1/"
-                + switch (intervention) {
-                    case Intervention.Drain drain -> InterventionRoutes.Kind.DRAIN.path();
-                    case Intervention.Pin pin -> InterventionRoutes.Kind.PIN.path();
-                    case Intervention.Freeze freeze -> InterventionRoutes.Kind.FREEZE.path();
-                };
+        return "/v1/" + InterventionRoutes.Kind.of(intervention).path();
     }
 }

@@ -22,14 +22,6 @@ final class InterventionJson {
         return !intervention.activeAt(now) ? "ended" : lease.isPresent() ? "active" : "waiting-for-leader";
     }
 
-    static String kind(Intervention intervention) {
-        return switch (intervention) {
-            case Intervention.Drain drain -> "drain";
-            case Intervention.Pin pin -> "pin";
-            case Intervention.Freeze freeze -> "freeze";
-        };
-    }
-
     /** No selection means all, which the API writes as {@code ["*"]}. */
     static Collection<?> orAll(Collection<?> selected) {
         return selected.isEmpty() ? List.of("*") : selected;

@@ -55,6 +55,14 @@ final class InterventionRoutes {
             this.ended = ended;
         }
 
+        static Kind of(Intervention intervention) {
+            return switch (intervention) {
+                case Intervention.Drain drain -> DRAIN;
+                case Intervention.Pin pin -> PIN;
+                case Intervention.Freeze freeze -> FREEZE;
+            };
+        }
+
         String path() {
             return path;
         }
@@ -75,7 +83,7 @@ final class InterventionRoutes {
         var lease = ports.view().get().flatMap(RoundView::lease);
         ListPage.Part<Intervention> part = page.of(
                 ports.interventions().all().stream()
-                        .filter(one -> InterventionJson.kind(one).equals(kind.word()))
+                        .filter(one -> Kind.of(one) == kind)
                         .filter(one -> filter.state
                                 .filter(state -> !state.equalsIgnoreCase(InterventionJson.state(one, now, lease)))
                                 .isEmpty())
@@ -402,7 +410,7 @@ final class InterventionRoutes {
 
     private Intervention known(Kind kind, String id) {
         return ports.interventions().all().stream()
-                .filter(one -> one.id().equals(id) && InterventionJson.kind(one).equals(kind.word()))
+                .filter(one -> one.id().equals(id) && Kind.of(one) == kind)
                 .findFirst()
                 .orElseThrow(() -> new ApiProblem(
                         ApiProblem.Code.NOT_FOUND,
@@ -447,7 +455,7 @@ final class InterventionRoutes {
         Event event = Event.of(
                         type,
                         ports.clock().instant(),
-                        InterventionJson.kind(intervention) + " " + intervention.id() + " " + verb + ": "
+                        Kind.of(intervention).word() + " " + intervention.id() + " " + verb + ": "
                                 + intervention.sentence())
                 .with("id", intervention.id())
                 .with("actor", actor);
