@@ -29,13 +29,13 @@ class TestPartsTest {
 
     @Test
     void every_test_belongs_to_one_part() throws IOException {
-        String script = Files.readString(project().resolve("script/run-tests"));
+        String script = Files.readString(Tidy.project().resolve("script/run-tests"));
         String programs = programs();
         List<String> parts = words(script, "parts");
         List<String> tags = words(script, "tags");
         Set<String> used = new TreeSet<>();
         List<String> faults = new ArrayList<>();
-        for (Path file : Tidy.textFiles(project())) {
+        for (Path file : Tidy.textFiles(Tidy.project())) {
             if (file.toString().contains("/src/test/java/") && !file.equals(here())) {
                 String name = file.getFileName().toString().replace(".java", "");
                 faults.addAll(faults(name, Files.readString(file), tags, programs));
@@ -53,14 +53,14 @@ class TestPartsTest {
                 .as("parts of scripts")
                 .allMatch(part -> script.contains("\n    " + part + ")\n"));
         assertThat(words(script, "rotation")).isSubsetOf(parts).doesNotHaveDuplicates();
-        assertThat(Files.readString(project().resolve(".github/workflows/proof.yml")))
+        assertThat(Files.readString(Tidy.project().resolve(".github/workflows/proof.yml")))
                 .contains("part: [quick, " + String.join(", ", parts) + "]");
     }
 
     @Test
     void every_test_script_is_called() throws IOException {
         String programs = programs();
-        try (var scripts = Files.list(project().resolve("script"))) {
+        try (var scripts = Files.list(Tidy.project().resolve("script"))) {
             assertThat(scripts.map(script -> script.getFileName().toString()).filter(name -> name.startsWith("test-")))
                     .isNotEmpty()
                     .allMatch(name -> programs.contains("script/" + name));
@@ -115,9 +115,10 @@ class TestPartsTest {
 
     /** The text of the Makefile and all scripts. */
     private static String programs() throws IOException {
-        StringBuilder all = new StringBuilder(Files.readString(project().resolve("Makefile")));
-        for (Path file : Tidy.textFiles(project())) {
-            if (file.startsWith(project().resolve("script")) && !file.toString().contains("/specs")) {
+        StringBuilder all = new StringBuilder(Files.readString(Tidy.project().resolve("Makefile")));
+        for (Path file : Tidy.textFiles(Tidy.project())) {
+            if (file.startsWith(Tidy.project().resolve("script"))
+                    && !file.toString().contains("/specs")) {
                 all.append(Files.readString(file));
             }
         }
@@ -125,18 +126,6 @@ class TestPartsTest {
     }
 
     private static Path here() {
-        return project().resolve("core/src/test/java/dev/trimtab/arch/TestPartsTest.java");
-    }
-
-    private static Path project() {
-        Path folder = Path.of("").toAbsolutePath();
-        while (!Files.exists(folder.resolve("ARCHITECTURE.md"))) {
-            folder = folder.getParent();
-            if (folder == null) {
-                throw new IllegalStateException(
-                        "no ARCHITECTURE.md above " + Path.of("").toAbsolutePath());
-            }
-        }
-        return folder;
+        return Tidy.project().resolve("core/src/test/java/dev/trimtab/arch/TestPartsTest.java");
     }
 }

@@ -20,7 +20,7 @@ class ThreatModelTest {
 
     @Test
     void each_row_names_existing_tests() throws IOException {
-        List<String> rows = rows(Files.readString(project().resolve("core/src/test/threat-model.md")));
+        List<String> rows = rows(Files.readString(Tidy.project().resolve("core/src/test/threat-model.md")));
 
         assertThat(rows).hasSizeGreaterThan(9);
         assertThat(faults(rows, tests())).isEmpty();
@@ -71,23 +71,11 @@ class ThreatModelTest {
     /** The names of all test classes in the project. */
     private static Set<String> tests() throws IOException {
         Set<String> names = new TreeSet<>();
-        try (Stream<Path> files = Files.walk(project())) {
-            files.map(file -> project().relativize(file).toString())
+        try (Stream<Path> files = Files.walk(Tidy.project())) {
+            files.map(file -> Tidy.project().relativize(file).toString())
                     .filter(file -> file.contains("src/test/java/") && file.endsWith(".java"))
                     .forEach(file -> names.add(file.substring(file.lastIndexOf('/') + 1, file.length() - 5)));
         }
         return names;
-    }
-
-    private static Path project() {
-        Path folder = Path.of("").toAbsolutePath();
-        while (!Files.exists(folder.resolve("ARCHITECTURE.md"))) {
-            folder = folder.getParent();
-            if (folder == null) {
-                throw new IllegalStateException(
-                        "no ARCHITECTURE.md above " + Path.of("").toAbsolutePath());
-            }
-        }
-        return folder;
     }
 }

@@ -166,4 +166,17 @@ final class Tidy {
             }
         }
     }
+
+    /** The project folder. Tests run in the folder of their module. */
+    static Path project() {
+        Path folder = Path.of("").toAbsolutePath();
+        while (!Files.exists(folder.resolve("ARCHITECTURE.md"))) {
+            folder = folder.getParent();
+            if (folder == null) {
+                throw new IllegalStateException(
+                        "no ARCHITECTURE.md above " + Path.of("").toAbsolutePath());
+            }
+        }
+        return folder;
+    }
 }

@@ -20,7 +20,7 @@ class TidyTest {
 
     @Test
     void the_project_follows_the_rules() throws IOException {
-        Path project = project();
+        Path project = Tidy.project();
 
         assertThat(Tidy.textFiles(project))
                 .as("a scan that sees nothing proves nothing")
@@ -110,18 +110,5 @@ class TidyTest {
         Path path = made.resolve(file);
         Files.createDirectories(path.getParent());
         Files.writeString(path, content);
-    }
-
-    /** The project folder. Tests run in the folder of their module. */
-    private static Path project() {
-        Path folder = Path.of("").toAbsolutePath();
-        while (!Files.exists(folder.resolve("ARCHITECTURE.md"))) {
-            folder = folder.getParent();
-            if (folder == null) {
-                throw new IllegalStateException(
-                        "no ARCHITECTURE.md above " + Path.of("").toAbsolutePath());
-            }
-        }
-        return folder;
     }
 }
