@@ -176,7 +176,7 @@ record StoredRestoration(
             }
         };
         try {
-            while (!lanes.start(one.provider().id(), one.earlier().name(), WriteLanes.Urgency.ESCAPE, write)) {
+            while (!lanes.start(one.provider().id(), one.earlier().name(), WriteLanes.Urgency.FAILOVER, write)) {
                 if (System.nanoTime() - deadline > 0) {
                     return Optional.of("another write of the name is still running");
                 }

@@ -48,14 +48,14 @@ class MutantTableTest {
     void a_test_must_fail_without_its_decision() throws IOException {
         Mutant needed = mutant("TargetEvaluation.challengedByMinority -> false", REPUTATION);
         Mutant harmless = mutant("TargetEvaluation.challengedByMinority -> true", REPUTATION);
-        Mutant unrelated = mutant("VantageState.ejected -> argument", REPUTATION);
+        Mutant unrelated = mutant("VantageState.muted -> argument", REPUTATION);
         TestRun run = new TestRun(MODULE, List.of(needed, harmless, unrelated));
 
         assertThat(run.of(needed).verdict()).isEqualTo(TestRun.Verdict.RED);
         assertThat(run.of(harmless))
                 .isEqualTo(new TestRun.Outcome(TestRun.Verdict.GREEN, "the test also passes with this result"));
         assertThat(run.of(unrelated))
-                .isEqualTo(new TestRun.Outcome(TestRun.Verdict.GREEN, "the test never calls ejected"));
+                .isEqualTo(new TestRun.Outcome(TestRun.Verdict.GREEN, "the test never calls muted"));
     }
 
     @Test

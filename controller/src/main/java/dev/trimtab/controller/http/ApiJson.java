@@ -7,7 +7,7 @@ import dev.trimtab.controller.notify.NotificationTest;
 import dev.trimtab.controller.signin.SignInLinks;
 import dev.trimtab.controller.signin.SingleSignOn;
 import dev.trimtab.core.health.HealthState;
-import dev.trimtab.core.health.VantageEjection;
+import dev.trimtab.core.health.VantageMute;
 import dev.trimtab.core.health.Verdict;
 import dev.trimtab.core.health.Vote;
 import dev.trimtab.core.intervention.Intervention;
@@ -109,7 +109,7 @@ final class ApiJson {
             .fields(TargetState.Returning.class, "state:returning capBp steppedAt")
             .fields(TestWriteHistory.Trial.class, "at accepted answer")
             .fields(TimelineItem.class, "id=position.toString at=position.at kind type severity name? actor? sentence")
-            .fields(VantageEjection.class, "why since reason")
+            .fields(VantageMute.class, "why since reason")
             .fields(Verdict.class, "cdn=target.cdn state since cause reporting agreeing reason attribution votes")
             .fields(Verification.Converged.class, "state:converged detail=sentence")
             .fields(Verification.Diverged.class, "state:diverged detail=what")

@@ -1,7 +1,7 @@
 package dev.trimtab.controller.http;
 
 import dev.trimtab.core.health.Attribution;
-import dev.trimtab.core.health.VantageEjection;
+import dev.trimtab.core.health.VantageMute;
 import dev.trimtab.core.health.Verdict;
 import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.Shares;
@@ -87,7 +87,7 @@ final class HealthJson {
                 .put(
                         "why",
                         vantage.muted().map(mute -> JsonOutput.word(mute.why())).orElse("silent"))
-                .put("reason", vantage.muted().map(VantageEjection::reason).orElse(silent));
+                .put("reason", vantage.muted().map(VantageMute::reason).orElse(silent));
     }
 
     /** Whether a target could take users now, even if it stands by. */

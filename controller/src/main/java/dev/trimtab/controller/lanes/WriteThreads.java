@@ -180,7 +180,7 @@ public final class WriteThreads implements WriteLanes, AutoCloseable {
     /** The number of threads for writes of this urgency; none for a provider that was removed. */
     private static int limit(int lanes, Urgency urgency) {
         return switch (urgency) {
-            case ESCAPE -> lanes == 0 ? 0 : lanes + MORE_FOR_FAILOVERS;
+            case FAILOVER -> lanes == 0 ? 0 : lanes + MORE_FOR_FAILOVERS;
             case NEWS -> lanes;
             case ROUTINE -> lanes - RESERVED_FOR_CHANGES;
         };

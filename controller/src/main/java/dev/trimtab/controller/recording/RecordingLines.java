@@ -2,7 +2,7 @@ package dev.trimtab.controller.recording;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.trimtab.core.health.VantageEjection;
+import dev.trimtab.core.health.VantageMute;
 import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.name.Shares;
 import dev.trimtab.core.name.SteeredName;
@@ -58,7 +58,7 @@ import java.util.TreeMap;
 public final class RecordingLines {
     private static final ObjectMapper JSON = new JsonOutput()
             .fields(VantageSpec.class, "vantage=id network=network.asn region")
-            .fields(VantageEjection.class, "why since reason")
+            .fields(VantageMute.class, "why since reason")
             .as(
                     CheckId.class,
                     check -> List.of(
@@ -204,7 +204,7 @@ public final class RecordingLines {
                 }
             }
         }
-        Map<VantageId, VantageEjection> muted = new TreeMap<>();
+        Map<VantageId, VantageMute> muted = new TreeMap<>();
         view.vantages().forEach((id, vantage) -> vantage.muted().ifPresent(mute -> muted.put(id, mute)));
         ObjectNode state =
                 JSON.createObjectNode().put("configDigest", view.spec().digest());

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.trimtab.core.health.VantageEjection;
+import dev.trimtab.core.health.VantageMute;
 import dev.trimtab.core.status.RoundView;
 import java.io.IOException;
 import java.io.InputStream;
@@ -15,14 +15,14 @@ import org.junit.jupiter.api.Test;
 /** A vantage whose reports are ignored is shown with the reason and does not count in a quorum. */
 class IgnoredVantageTest {
     private static final ObjectMapper JSON = new ObjectMapper();
-    private static final VantageEjection EJECTION = new VantageEjection(
-            VantageEjection.Why.DISAGREES,
+    private static final VantageMute MUTE = new VantageMute(
+            VantageMute.Why.DISAGREES,
             Rounds.NOW.minusSeconds(90),
             "all 2 targets look bad from it, and 2 other networks see at least half of them well");
 
     @Test
     void the_overview_shows_why_and_since_when_as_the_contract_says() throws IOException {
-        RoundView round = Rounds.withIgnoredVantage(Rounds.allHealthy(), "fra", EJECTION);
+        RoundView round = Rounds.withIgnoredVantage(Rounds.allHealthy(), "fra", MUTE);
         try (InputStream contract = ApiServer.class.getResourceAsStream("openapi.json")) {
             JsonNode overview = JSON.readTree(Rounds.overview(round).encode());
 
@@ -39,7 +39,7 @@ class IgnoredVantageTest {
 
     @Test
     void the_status_names_it() {
-        StatusSummary summary = Rounds.summary(Rounds.withIgnoredVantage(Rounds.allHealthy(), "fra", EJECTION));
+        StatusSummary summary = Rounds.summary(Rounds.withIgnoredVantage(Rounds.allHealthy(), "fra", MUTE));
 
         assertThat(summary.level()).isEqualTo(StatusSummary.Level.DEGRADED);
         assertThat(summary.sentence())
@@ -49,8 +49,7 @@ class IgnoredVantageTest {
     @Test
     void metrics_show_it_and_do_not_count_it_as_reporting() {
         assertThat(MetricsTextTest.scrape(
-                        new Metrics("test"),
-                        Optional.of(Rounds.withIgnoredVantage(Rounds.allHealthy(), "fra", EJECTION))))
+                        new Metrics("test"), Optional.of(Rounds.withIgnoredVantage(Rounds.allHealthy(), "fra", MUTE))))
                 .contains("trimtab_vantage_muted{vantage=\"fra\"} 1")
                 .contains("trimtab_vantage_muted{vantage=\"iad\"} 0")
                 .contains("trimtab_quorum_reporting_ratio{name=\"www.steer.example.com.\",region=\"default\"} 0.66");
@@ -58,7 +57,7 @@ class IgnoredVantageTest {
 
     @Test
     void the_health_of_a_name_lists_it_next_to_the_votes() throws IOException {
-        RoundView round = Rounds.withIgnoredVantage(Rounds.allHealthy(), "fra", EJECTION);
+        RoundView round = Rounds.withIgnoredVantage(Rounds.allHealthy(), "fra", MUTE);
         JsonNode health = JSON.readTree(
                 HealthJson.of(round, round.names().values().iterator().next(), Map.of(), round.at())
                         .encode());
@@ -74,8 +73,8 @@ class IgnoredVantageTest {
 
     @Test
     void without_two_of_three_vantages_there_is_no_quorum() {
-        RoundView one = Rounds.withIgnoredVantage(Rounds.allHealthy(), "fra", EJECTION);
-        StatusSummary summary = Rounds.summary(Rounds.withIgnoredVantage(one, "iad", EJECTION));
+        RoundView one = Rounds.withIgnoredVantage(Rounds.allHealthy(), "fra", MUTE);
+        StatusSummary summary = Rounds.summary(Rounds.withIgnoredVantage(one, "iad", MUTE));
 
         assertThat(summary.sentence())
                 .startsWith(

@@ -5,7 +5,7 @@ import dev.trimtab.builder.SpecBuilder;
 import dev.trimtab.builder.Specs;
 import dev.trimtab.core.health.CheckHealth;
 import dev.trimtab.core.health.HealthState;
-import dev.trimtab.core.health.VantageEjection;
+import dev.trimtab.core.health.VantageMute;
 import dev.trimtab.core.health.Verdict;
 import dev.trimtab.core.health.Vote;
 import dev.trimtab.core.intervention.Intervention;
@@ -261,12 +261,12 @@ public final class Rounds {
     }
 
     /** The same round with a vantage whose reports are ignored. */
-    public static RoundView withIgnoredVantage(RoundView round, String vantage, VantageEjection ejection) {
+    public static RoundView withIgnoredVantage(RoundView round, String vantage, VantageMute mute) {
         TreeMap<VantageId, RoundView.VantageView> vantages = new TreeMap<>(round.vantages());
         vantages.computeIfPresent(
                 new VantageId(vantage),
                 (id, seen) -> new RoundView.VantageView(
-                        id, seen.network(), seen.reportAge(), seen.observations(), Optional.of(ejection)));
+                        id, seen.network(), seen.reportAge(), seen.observations(), Optional.of(mute)));
         return new RoundView(
                 round.at(),
                 round.spec(),

@@ -59,10 +59,10 @@ class WriteThreadsTest {
             assertThat(start(lanes, NARROW, 4, Urgency.NEWS)).isFalse();
 
             for (int name = 4; name < 4 + WriteThreads.MORE_FOR_FAILOVERS; name++) {
-                assertThat(start(lanes, NARROW, name, Urgency.ESCAPE)).isTrue();
+                assertThat(start(lanes, NARROW, name, Urgency.FAILOVER)).isTrue();
             }
-            assertThat(start(lanes, NARROW, 99, Urgency.ESCAPE)).isFalse();
-            assertThat(start(lanes, WIDE, 0, Urgency.ESCAPE))
+            assertThat(start(lanes, NARROW, 99, Urgency.FAILOVER)).isFalse();
+            assertThat(start(lanes, WIDE, 0, Urgency.FAILOVER))
                     .as("at a provider that is gone")
                     .isFalse();
             end.countDown();
@@ -103,13 +103,13 @@ class WriteThreadsTest {
         CountDownLatch first = new CountDownLatch(1);
         try (WriteThreads lanes = new WriteThreads(provider -> 4, () -> {})) {
             for (int name = 1; name < 4 + WriteThreads.MORE_FOR_FAILOVERS; name++) {
-                assertThat(start(lanes, NARROW, name, Urgency.ESCAPE)).isTrue();
+                assertThat(start(lanes, NARROW, name, Urgency.FAILOVER)).isTrue();
             }
-            offer(lanes, "first", Urgency.ESCAPE, () -> awaitEnd(first));
+            offer(lanes, "first", Urgency.FAILOVER, () -> awaitEnd(first));
             offer(lanes, "read", Urgency.ROUTINE, () -> ran.add("read"));
             offer(lanes, "c", Urgency.NEWS, () -> ran.add("older plan of c"));
             for (String name : List.of("b", "a", "c", "b")) {
-                offer(lanes, name, Urgency.ESCAPE, () -> ran.add(name));
+                offer(lanes, name, Urgency.FAILOVER, () -> ran.add(name));
             }
 
             first.countDown();
@@ -148,7 +148,7 @@ class WriteThreadsTest {
             assertThat(start(lanes, NARROW, 0, Urgency.NEWS)).isTrue();
             offer(lanes, "a", () -> ran.add("a"));
             most.set(0);
-            assertThat(start(lanes, NARROW, 1, Urgency.ESCAPE)).isFalse();
+            assertThat(start(lanes, NARROW, 1, Urgency.FAILOVER)).isFalse();
 
             end.countDown();
             await().until(() -> ended.get() == 1);

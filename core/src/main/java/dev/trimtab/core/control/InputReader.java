@@ -3,7 +3,7 @@ package dev.trimtab.core.control;
 import dev.trimtab.core.event.Event;
 import dev.trimtab.core.gate.OriginGate;
 import dev.trimtab.core.health.HealthSnapshot;
-import dev.trimtab.core.health.VantageEjection;
+import dev.trimtab.core.health.VantageMute;
 import dev.trimtab.core.intervention.Intervention;
 import dev.trimtab.core.intervention.Interventions;
 import dev.trimtab.core.name.CdnId;
@@ -63,7 +63,7 @@ final class InputReader {
         SortedMap<VantageId, ReceivedReport> reports = heardBy(now, ports.feed().newest());
         HealthSnapshot before = health;
         health = before.next(spec, reports, now);
-        raiseEjections(spec, before, now);
+        raiseMutes(spec, before, now);
         List<Intervention> interventions = new ArrayList<>(ports.interventions().get());
         interventions.addAll(drills);
         Interventions inForce = Interventions.at(now, interventions);
@@ -95,14 +95,14 @@ final class InputReader {
     }
 
     /** Raises events for vantages whose reports no longer count, and for those whose reports count again. */
-    private void raiseEjections(Spec spec, HealthSnapshot before, Instant now) {
+    private void raiseMutes(Spec spec, HealthSnapshot before, Instant now) {
         if (before == health) {
             return;
         }
         for (VantageId vantage : spec.vantages().keySet()) {
-            Optional<VantageEjection> was = before.ejection(vantage);
-            Optional<VantageEjection> is = health.ejection(vantage);
-            if (is.isPresent() && !is.map(VantageEjection::why).equals(was.map(VantageEjection::why))) {
+            Optional<VantageMute> was = before.mute(vantage);
+            Optional<VantageMute> is = health.mute(vantage);
+            if (is.isPresent() && !is.map(VantageMute::why).equals(was.map(VantageMute::why))) {
                 ports.events()
                         .accept(Event.of(
                                         Event.Type.VANTAGE_MUTED,
@@ -128,7 +128,7 @@ final class InputReader {
         TreeMap<Network, Instant> newest = new TreeMap<>();
         reports.forEach((id, received) -> {
             VantageSpec vantage = spec.vantages().get(id);
-            if (vantage != null && health.ejection(id).isEmpty()) {
+            if (vantage != null && health.mute(id).isEmpty()) {
                 newest.merge(vantage.network(), received.at(), (a, b) -> a.isAfter(b) ? a : b);
             }
         });

@@ -2,7 +2,7 @@ package dev.trimtab.core.control;
 
 import dev.trimtab.core.gate.OriginGate;
 import dev.trimtab.core.health.HealthSnapshot;
-import dev.trimtab.core.health.VantageEjection;
+import dev.trimtab.core.health.VantageMute;
 import dev.trimtab.core.intervention.Intervention;
 import dev.trimtab.core.intervention.Interventions;
 import dev.trimtab.core.name.CdnId;
@@ -117,14 +117,14 @@ record RoundInput(
                     newest.map(received -> Duration.between(received.at(), now)),
                     newest.map(received -> received.report().observations().size())
                             .orElse(0),
-                    health.ejection(id).or(() -> health.cannotProbe(id)));
+                    health.mute(id).or(() -> health.cannotProbe(id)));
             ObservationFeed.Refused last = refused.get(id);
             views.put(
                     id,
                     view.fresh() || last == null
                             ? view
-                            : view.with(new VantageEjection(
-                                    VantageEjection.Why.REPORTS_REFUSED,
+                            : view.with(new VantageMute(
+                                    VantageMute.Why.REPORTS_REFUSED,
                                     last.since(),
                                     "its reports are refused: " + last.reason())));
         });

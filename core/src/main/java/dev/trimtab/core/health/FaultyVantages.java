@@ -24,7 +24,7 @@ import java.util.TreeMap;
  * while other vantages get answers to the same requests. Compared are the other networks, and the neighbours: vantages
  * of the same network and region.
  *
- * <p>The first vantage that sees a real outage must not be ejected. So only probes that ended after it saw the failure
+ * <p>The first vantage that sees a real outage must not be muted. So only probes that ended after it saw the failure
  * count against it.
  *
  * <p>The others must get answers from at least two CDNs. A neighbour alone is proof only if three or more targets work
@@ -37,7 +37,7 @@ final class FaultyVantages {
     /** Neighbours alone are sufficient when this many targets all pass from them. */
     private static final int TARGETS_MIN_FOR_NEIGHBOURS = 3;
 
-    /** A vantage is not ejected because of a single CDN: that CDN may serve some of its users badly. */
+    /** A vantage is not muted because of a single CDN: that CDN may serve some of its users badly. */
     private static final int CDNS_MIN = 2;
 
     private final Spec spec;
@@ -50,35 +50,35 @@ final class FaultyVantages {
         this.now = now;
     }
 
-    /** Returns the vantages with updated ejections. A vantage that recovered starts again from UNKNOWN. */
-    static SortedMap<VantageId, VantageState> withEjections(
+    /** Returns the vantages with updated mutes. A vantage that recovered starts again from UNKNOWN. */
+    static SortedMap<VantageId, VantageState> withMutes(
             Spec spec, SortedMap<VantageId, VantageState> all, Instant now) {
         FaultyVantages faulty = new FaultyVantages(spec, all.values(), now);
         TreeMap<VantageId, VantageState> next = new TreeMap<>(all);
         next.replaceAll((id, vantageState) -> {
-            Optional<VantageEjection> ejection = faulty.ejection(vantageState);
-            boolean unchanged = ejection.map(VantageEjection::why)
-                    .equals(vantageState.ejection().map(VantageEjection::why));
+            Optional<VantageMute> mute = faulty.mute(vantageState);
+            boolean unchanged =
+                    mute.map(VantageMute::why).equals(vantageState.mute().map(VantageMute::why));
             return unchanged
                     ? vantageState
-                    : ejection.map(vantageState::ejected).orElseGet(() -> vantageState.readmitted(now));
+                    : mute.map(vantageState::muted).orElseGet(() -> vantageState.readmitted(now));
         });
         return next;
     }
 
-    private Optional<VantageEjection> ejection(VantageState vantageState) {
+    private Optional<VantageMute> mute(VantageState vantageState) {
         Report.Control control = vantageState.report().control();
         boolean wasLost = vantageState
-                .ejection()
-                .filter(ejection -> ejection.why() == VantageEjection.Why.CONTROL_GROUP)
+                .mute()
+                .filter(mute -> mute.why() == VantageMute.Why.CONTROL_GROUP)
                 .isPresent();
         // If the control group was removed from the configuration, the vantage can never report it as reachable
         // again.
         boolean controlGroupReachable = control == Report.Control.SEEN
                 || (control == Report.Control.UNKNOWN && spec.controlGroup().isEmpty());
         if (control == Report.Control.LOST || (wasLost && !controlGroupReachable)) {
-            return Optional.of(new VantageEjection(
-                    VantageEjection.Why.CONTROL_GROUP,
+            return Optional.of(new VantageMute(
+                    VantageMute.Why.CONTROL_GROUP,
                     now,
                     "it does not reach its control group: check its network and resolver"));
         }
@@ -86,13 +86,12 @@ final class FaultyVantages {
             // Readmit it first, which resets its states. Only then may its results be compared with others.
             return Optional.empty();
         }
-        boolean wasEjected = vantageState.ejection().isPresent();
+        boolean wasMuted = vantageState.mute().isPresent();
         boolean allFail = vantageState.allTargetsAtLeast(VantageState.DEGRADED);
-        if (!allFail && !(wasEjected && vantageState.mostTargetsFail())) {
+        if (!allFail && !(wasMuted && vantageState.mostTargetsFail())) {
             return Optional.empty();
         }
-        return contradicted(vantageState)
-                .map(reason -> new VantageEjection(VantageEjection.Why.DISAGREES, now, reason));
+        return contradicted(vantageState).map(reason -> new VantageMute(VantageMute.Why.DISAGREES, now, reason));
     }
 
     /** Why the other vantages contradict this one; empty when it stays trusted. */
@@ -104,7 +103,7 @@ final class FaultyVantages {
         boolean neighboursPassAll = true;
         for (VantageState other : all) {
             VantageSpec peer = other.vantage();
-            if (other == vantageState || other.ejection().isPresent()) {
+            if (other == vantageState || other.mute().isPresent()) {
                 continue;
             }
             boolean neighbour = peer.network().equals(own.network());
@@ -114,7 +113,7 @@ final class FaultyVantages {
             }
             Comparison compared = compare(vantageState, failing, other);
             if (compared.known() > 0) {
-                boolean contradicts = vantageState.ejection().isPresent() ? compared.differs() : compared.contradicts();
+                boolean contradicts = vantageState.mute().isPresent() ? compared.differs() : compared.contradicts();
                 anywhere.merge(peer.network(), contradicts, Boolean::logicalAnd);
                 if (sameRegion) {
                     inRegion.merge(peer.network(), contradicts, Boolean::logicalAnd);
@@ -124,14 +123,14 @@ final class FaultyVantages {
         }
         Map<Network, Boolean> byNetwork = inRegion.size() >= NETWORKS_MIN ? inRegion : anywhere;
         if (byNetwork.isEmpty()) {
-            // No vantage is left to compare with: an ejected one stays ejected until one of its targets passes.
-            return vantageState.ejection().map(VantageEjection::reason);
+            // No vantage is left to compare with: a muted one stays muted until one of its targets passes.
+            return vantageState.mute().map(VantageMute::reason);
         }
         Set<Network> against = new HashSet<>(byNetwork.keySet());
         against.removeIf(network -> !byNetwork.getOrDefault(network, false));
         boolean enough = byNetwork.size() >= NETWORKS_MIN
                 || (neighboursPassAll && failing.length >= TARGETS_MIN_FOR_NEIGHBOURS)
-                || vantageState.ejection().isPresent();
+                || vantageState.mute().isPresent();
         return enough && against.size() * 2 > byNetwork.size()
                 ? Optional.of(reason(vantageState, failing, against))
                 : Optional.empty();
@@ -176,7 +175,7 @@ final class FaultyVantages {
             return passed > 0 && cdns >= CDNS_MIN && (passed + further) * 2 >= known;
         }
 
-        /** Enough to keep a vantage ejected. */
+        /** Enough to keep a vantage muted. */
         boolean differs() {
             return passed + further > 0;
         }
@@ -192,9 +191,9 @@ final class FaultyVantages {
         int passed = 0;
         int further = 0;
         Set<CdnId> cdns = new HashSet<>();
-        boolean ejected = vantageState.ejection().isPresent();
+        boolean muted = vantageState.mute().isPresent();
         for (int position : failing) {
-            if (ejected && passed + further > 0) {
+            if (muted && passed + further > 0) {
                 break;
             }
             CheckId check = vantageState.layout().check(position);

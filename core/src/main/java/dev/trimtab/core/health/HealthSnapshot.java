@@ -45,7 +45,7 @@ public final class HealthSnapshot {
         this.changedNames = Collections.unmodifiableSet(changedNames);
         Map<Network, Integer> networks = new HashMap<>();
         for (VantageState vantageState : byVantage.values()) {
-            if (vantageState.ejection().isEmpty()) {
+            if (vantageState.mute().isEmpty()) {
                 int network = networks.computeIfAbsent(vantageState.vantage().network(), added -> networks.size());
                 voters.add(new Voter(vantageState, network));
             }
@@ -74,7 +74,7 @@ public final class HealthSnapshot {
         if (sameSpec && next.equals(byVantage)) {
             return changedNames.isEmpty() ? this : new HealthSnapshot(byVantage, spec, Set.of());
         }
-        SortedMap<VantageId, VantageState> checked = FaultyVantages.withEjections(configured, next, now);
+        SortedMap<VantageId, VantageState> checked = FaultyVantages.withMutes(configured, next, now);
         boolean all = !sameSpec || !trusted(byVantage).equals(trusted(checked));
         return new HealthSnapshot(
                 checked, Optional.of(configured), all ? configured.names().keySet() : changes);
@@ -135,7 +135,7 @@ public final class HealthSnapshot {
 
     private static List<VantageId> trusted(SortedMap<VantageId, VantageState> all) {
         return all.entrySet().stream()
-                .filter(vantage -> vantage.getValue().ejection().isEmpty())
+                .filter(vantage -> vantage.getValue().mute().isEmpty())
                 .map(Map.Entry::getKey)
                 .toList();
     }
@@ -148,13 +148,13 @@ public final class HealthSnapshot {
         return changedNames;
     }
 
-    /** Why a vantage is ejected; empty for a trusted one and for one without reports. */
-    public Optional<VantageEjection> ejection(VantageId vantage) {
-        return Optional.ofNullable(byVantage.get(vantage)).flatMap(VantageState::ejection);
+    /** Why a vantage is muted; empty for a trusted one and for one without reports. */
+    public Optional<VantageMute> mute(VantageId vantage) {
+        return Optional.ofNullable(byVantage.get(vantage)).flatMap(VantageState::mute);
     }
 
     /** Why a vantage cannot run any probe; empty when it can. */
-    public Optional<VantageEjection> cannotProbe(VantageId vantage) {
+    public Optional<VantageMute> cannotProbe(VantageId vantage) {
         return Optional.ofNullable(byVantage.get(vantage)).flatMap(VantageState::cannotProbe);
     }
 

@@ -44,7 +44,7 @@ final class VantageState {
     private final byte[] statuses;
 
     private final ReportTime time;
-    private final Optional<VantageEjection> ejection;
+    private final Optional<VantageMute> mute;
 
     private VantageState(
             VantageSpec vantage,
@@ -53,14 +53,14 @@ final class VantageState {
             CheckStates checkStates,
             byte[] statuses,
             ReportTime time,
-            Optional<VantageEjection> ejection) {
+            Optional<VantageMute> mute) {
         this.vantage = vantage;
         this.report = report;
         this.layout = layout;
         this.checkStates = checkStates;
         this.statuses = statuses;
         this.time = time;
-        this.ejection = ejection;
+        this.mute = mute;
     }
 
     private static VantageState of(
@@ -69,7 +69,7 @@ final class VantageState {
             ReportLayout layout,
             IntFunction<CheckState> states,
             ReportTime time,
-            Optional<VantageEjection> ejection) {
+            Optional<VantageMute> mute) {
         byte[] statuses = new byte[layout.targetCount()];
         CheckStates checkStates = CheckStates.of(layout, position -> {
             CheckState checkState = states.apply(position);
@@ -79,7 +79,7 @@ final class VantageState {
             }
             return checkState;
         });
-        return new VantageState(vantage, report, layout, checkStates, statuses, time, ejection);
+        return new VantageState(vantage, report, layout, checkStates, statuses, time, mute);
     }
 
     /**
@@ -108,7 +108,7 @@ final class VantageState {
         ReportTime nextTime = time.next(report.observations(), newest.observations(), position -> position, arrivedAt);
         CheckStates.Step step =
                 checkStates.next(report.observations(), newest.observations(), nextTime, changedNames, now);
-        VantageState next = new VantageState(vantage, newest, layout, step.after(), statuses(step), nextTime, ejection);
+        VantageState next = new VantageState(vantage, newest, layout, step.after(), statuses(step), nextTime, mute);
         next.addProven(this, changedNames);
         return next;
     }
@@ -129,7 +129,7 @@ final class VantageState {
                     return next(known, other, position, newest.observations(), nextTime, now);
                 },
                 nextTime,
-                ejection);
+                mute);
     }
 
     /** The state of a check under another configuration. */
@@ -151,7 +151,7 @@ final class VantageState {
             return this;
         }
         CheckStates.Step step = checkStates.next(report.observations(), report.observations(), time, changedNames, now);
-        return new VantageState(vantage, report, layout, step.after(), statuses(step), time, ejection);
+        return new VantageState(vantage, report, layout, step.after(), statuses(step), time, mute);
     }
 
     /** Updates the status of the targets whose checks changed. */
@@ -231,12 +231,12 @@ final class VantageState {
         return any;
     }
 
-    VantageState ejected(VantageEjection because) {
+    VantageState muted(VantageMute because) {
         return new VantageState(vantage, report, layout, checkStates, statuses, time, Optional.of(because));
     }
 
     /**
-     * Trusts the vantage again. Its checks start from UNKNOWN, because probes that ran during the ejection never count.
+     * Trusts the vantage again. Its checks start from UNKNOWN, because probes that ran during the mute never count.
      */
     VantageState readmitted(Instant now) {
         return of(
@@ -252,8 +252,8 @@ final class VantageState {
         return vantage;
     }
 
-    Optional<VantageEjection> ejection() {
-        return ejection;
+    Optional<VantageMute> mute() {
+        return mute;
     }
 
     Report report() {
@@ -317,7 +317,7 @@ final class VantageState {
     /**
      * Why this vantage has no results: the newest probe of each check could not run, for example without a CA bundle.
      */
-    Optional<VantageEjection> cannotProbe() {
+    Optional<VantageMute> cannotProbe() {
         ReportLines lines = report.observations();
         int first = ReportLayout.NO_TARGET;
         for (int i = layout.size() - 1; i >= 0; i--) {
@@ -330,8 +330,8 @@ final class VantageState {
         }
         return first < 0
                 ? Optional.empty()
-                : Optional.of(new VantageEjection(
-                        VantageEjection.Why.CANNOT_LOOK,
+                : Optional.of(new VantageMute(
+                        VantageMute.Why.CANNOT_LOOK,
                         checkState(first).health().since(),
                         lines.tally(first).detail()));
     }

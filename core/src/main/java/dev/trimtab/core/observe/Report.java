@@ -27,7 +27,7 @@ public record Report(
         /** No control group, or not probed yet. */
         UNKNOWN,
         SEEN,
-        /** The vantage or its network is at fault: it is ejected from quorums. */
+        /** The vantage or its network is at fault: it is muted. */
         LOST
     }
 

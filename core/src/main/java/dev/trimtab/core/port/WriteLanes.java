@@ -44,7 +44,7 @@ public interface WriteLanes {
     /** Order in which writes get capacity. */
     enum Urgency {
         /** A plan that users wait for: it has reserved capacity. */
-        ESCAPE,
+        FAILOVER,
         /** A plan that the provider does not have yet. */
         NEWS,
         /** A read of the present records. It never uses the last capacity for new plans. */

@@ -1,6 +1,6 @@
 package dev.trimtab.core.status;
 
-import dev.trimtab.core.health.VantageEjection;
+import dev.trimtab.core.health.VantageMute;
 import dev.trimtab.core.name.Network;
 import dev.trimtab.core.name.ProviderId;
 import dev.trimtab.core.name.RegionId;
@@ -112,7 +112,7 @@ public record RoundView(
             Network network,
             Optional<Duration> reportAge,
             int observations,
-            Optional<VantageEjection> muted) {
+            Optional<VantageMute> muted) {
         /** An agent sends a report every second, so several are missing after this time. */
         public static final Duration REPORT_AGE_MAX = Duration.ofSeconds(5);
 
@@ -121,7 +121,7 @@ public record RoundView(
         }
 
         /** A copy that does not count, for this reason. */
-        public VantageView with(VantageEjection because) {
+        public VantageView with(VantageMute because) {
             return new VantageView(id, network, reportAge, observations, Optional.of(because));
         }
 

@@ -169,7 +169,8 @@ final class RecordSync {
             case HOLDS -> {
                 Duration left =
                         timeout.minus(Duration.between(found.orElseThrow().at(), now));
-                Duration most = priority == Priority.ESCAPE && left.compareTo(HOLD_LOOK_MAX) > 0 ? HOLD_LOOK_MAX : left;
+                Duration most =
+                        priority == Priority.FAILOVER && left.compareTo(HOLD_LOOK_MAX) > 0 ? HOLD_LOOK_MAX : left;
                 Duration limit = most.compareTo(HOLD_LOOK_MIN) < 0 ? HOLD_LOOK_MIN : most;
                 Optional<Hold> held = HoldRecords.of(provider, name.name(), state.hold(), priority, limit);
                 hold = Optional.of(held);

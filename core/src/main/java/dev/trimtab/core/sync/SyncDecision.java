@@ -533,7 +533,7 @@ record SyncDecision(
 
     private Priority priority(ServedShares served, boolean replaced) {
         boolean behind = replaced || before.generation().compareTo(plan().generation()) < 0;
-        return desired.mayWrite() && behind && desired.urgentAfter(served) ? Priority.ESCAPE : Priority.ORDINARY;
+        return desired.mayWrite() && behind && desired.urgentAfter(served) ? Priority.FAILOVER : Priority.ORDINARY;
     }
 
     // ---- results ----

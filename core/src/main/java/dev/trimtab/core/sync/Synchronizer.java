@@ -223,7 +223,9 @@ public final class Synchronizer {
         SyncStatus status = state.status();
         if (behind && (urgent || ClockSkewGuard.over(status.retryAt(), SyncDecision.RETRY_MAX, now))) {
             return Optional.of(
-                    desired.urgentAfter(ServedShares.of(status)) ? WriteLanes.Urgency.ESCAPE : WriteLanes.Urgency.NEWS);
+                    desired.urgentAfter(ServedShares.of(status))
+                            ? WriteLanes.Urgency.FAILOVER
+                            : WriteLanes.Urgency.NEWS);
         }
         return state.readDue(now) || stranded(state, desired, now)
                 ? Optional.of(WriteLanes.Urgency.ROUTINE)

@@ -48,11 +48,11 @@ class ControlLoopTest {
     @Test
     void users_leave_a_failing_edge_at_once() {
         healthy().fail(A, FailureClass.STATUS);
-        assertThat(world.trouble.urgencies).doesNotContain(WriteLanes.Urgency.ESCAPE);
+        assertThat(world.trouble.urgencies).doesNotContain(WriteLanes.Urgency.FAILOVER);
 
         world.run(Duration.ofSeconds(1));
 
-        assertThat(world.trouble.urgencies).contains(WriteLanes.Urgency.ESCAPE);
+        assertThat(world.trouble.urgencies).contains(WriteLanes.Urgency.FAILOVER);
         assertThat(world.published()).isEqualTo(shares(0, 10_000));
         assertThat(verdict(world).cause()).contains(FailureClass.STATUS);
         assertThat(world.eventTypes())
@@ -68,7 +68,7 @@ class ControlLoopTest {
         world.run(Duration.ofSeconds(72));
 
         List<Priority> all = world.provider.priorities();
-        assertThat(all.subList(before, escaped)).isNotEmpty().containsOnly(Priority.ESCAPE);
+        assertThat(all.subList(before, escaped)).isNotEmpty().containsOnly(Priority.FAILOVER);
         assertThat(all.subList(escaped, all.size())).isNotEmpty().containsOnly(Priority.ORDINARY);
     }
 

@@ -2,7 +2,7 @@ package dev.trimtab.core.control;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.trimtab.core.health.VantageEjection;
+import dev.trimtab.core.health.VantageMute;
 import dev.trimtab.core.name.VantageId;
 import dev.trimtab.core.observe.Outcome;
 import dev.trimtab.core.port.ObservationFeed;
@@ -22,7 +22,7 @@ class VantageViewTest {
         world.run(Duration.ofSeconds(10));
         List.of(World.A, World.B, World.ORIGIN).forEach(cdn -> world.seenOnlyBy.put("ams " + cdn, new Outcome.Blind()));
         world.run(Duration.ofSeconds(10));
-        assertThat(ams().muted().map(VantageEjection::why)).contains(VantageEjection.Why.CANNOT_LOOK);
+        assertThat(ams().muted().map(VantageMute::why)).contains(VantageMute.Why.CANNOT_LOOK);
         assertThat(ams().counts()).isFalse();
 
         world.seenOnlyBy.clear();
@@ -37,8 +37,8 @@ class VantageViewTest {
         world.run(Duration.ofSeconds(1));
 
         assertThat(ams().muted())
-                .contains(new VantageEjection(
-                        VantageEjection.Why.REPORTS_REFUSED,
+                .contains(new VantageMute(
+                        VantageMute.Why.REPORTS_REFUSED,
                         World.START,
                         "its reports are refused: its clock is 600 s ahead"));
         assertThat(ams().fresh()).isFalse();

@@ -1,6 +1,6 @@
 package dev.trimtab.operations.status;
 
-import dev.trimtab.core.health.VantageEjection;
+import dev.trimtab.core.health.VantageMute;
 import dev.trimtab.core.name.Network;
 import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.name.VantageId;
@@ -60,10 +60,10 @@ public record JudgingNetworks(int configured, int counting, SortedMap<String, So
     private static String why(Optional<RoundView.VantageView> seen) {
         boolean fresh = seen.filter(RoundView.VantageView::fresh).isPresent();
         return seen.flatMap(RoundView.VantageView::muted)
-                .map(VantageEjection::why)
+                .map(VantageMute::why)
                 // For a silent vantage, an older reason no longer applies.
-                .filter(why -> fresh || why == VantageEjection.Why.REPORTS_REFUSED)
-                .map(VantageEjection.Why::words)
+                .filter(why -> fresh || why == VantageMute.Why.REPORTS_REFUSED)
+                .map(VantageMute.Why::words)
                 .orElse("silent");
     }
 

@@ -1,7 +1,7 @@
 package dev.trimtab.operations.status;
 
 import dev.trimtab.core.event.Event;
-import dev.trimtab.core.health.VantageEjection;
+import dev.trimtab.core.health.VantageMute;
 import dev.trimtab.core.health.Verdict;
 import dev.trimtab.core.health.Vote;
 import dev.trimtab.core.name.TargetId;
@@ -29,8 +29,8 @@ public record UnprobedTargets(Set<TargetId> all, String why) {
         Optional<String> everywhere = round.vantages().values().stream()
                 .filter(vantage -> !anyCounts && vantage.fresh())
                 .flatMap(vantage -> vantage.muted().stream())
-                .filter(mute -> mute.why() == VantageEjection.Why.CANNOT_LOOK)
-                .map(VantageEjection::reason)
+                .filter(mute -> mute.why() == VantageMute.Why.CANNOT_LOOK)
+                .map(VantageMute::reason)
                 .findFirst();
         return of(round.names().values(), everywhere);
     }

@@ -243,7 +243,7 @@ final class DecisionRules {
             }
         }
         if (!left.isEmpty() && !leftFailing) {
-            broken.accept("an escape of " + ofName.name() + " left targets that were healthy all the time:" + left
+            broken.accept("a failover of " + ofName.name() + " left targets that were healthy all the time:" + left
                     + "; " + name.decision().because());
         }
     }

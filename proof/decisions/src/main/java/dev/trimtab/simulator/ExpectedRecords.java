@@ -59,7 +59,7 @@ final class ExpectedRecords {
      * there is a leader, the longest back-off, the time until a provider is used again, two rounds, and the delivery of
      * a report. If cache capacities are configured, a failover takes additional steps.
      */
-    Duration escapeBound() {
+    Duration failoverBound() {
         Duration longest = Duration.ZERO;
         for (NameSpec name : world.configured().names().values()) {
             Duration seen = name.detect()
@@ -98,7 +98,7 @@ final class ExpectedRecords {
                                     / name.limits().changesPerHourForReturns()));
             longest = back.compareTo(longest) > 0 ? back : longest;
         }
-        return escapeBound().plus(longest);
+        return failoverBound().plus(longest);
     }
 
     private boolean caches() {

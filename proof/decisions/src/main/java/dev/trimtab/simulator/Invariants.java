@@ -49,7 +49,7 @@ public final class Invariants {
 
     private final SimulatedWorld world;
     private final DecisionRules decisions;
-    private final EscapeRules escapes;
+    private final FailoverRules failovers;
     private final List<String> broken = new ArrayList<>();
     private final Map<Place, RecordSet> held = new TreeMap<>();
     private final Map<Place, Lost> lostRaces = new TreeMap<>();
@@ -76,7 +76,7 @@ public final class Invariants {
     Invariants(SimulatedWorld world) {
         this.world = world;
         this.decisions = new DecisionRules(world, this::broken);
-        this.escapes = new EscapeRules(world, decisions, this::broken);
+        this.failovers = new FailoverRules(world, decisions, this::broken);
     }
 
     /** The violations in order; empty for a correct run. */
@@ -274,7 +274,7 @@ public final class Invariants {
             }
         }
         decisions.remember(controller, round);
-        escapes.roundOver(controller, round);
+        failovers.roundOver(controller, round);
         if (round.lease().isPresent()) {
             failingUsersAreReported(round);
         }

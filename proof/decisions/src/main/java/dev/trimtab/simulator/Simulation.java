@@ -96,7 +96,7 @@ public final class Simulation {
         if (death) {
             GroundTruth.Failure killed = faults.kill();
             dead = Optional.of(killed);
-            reach("a dead CDN still has users", truth.escapeBound(), () -> truth.excess(killed.cdn()));
+            reach("a dead CDN still has users", truth.failoverBound(), () -> truth.excess(killed.cdn()));
         }
         dead.ifPresent(killed -> world.groundTruth().recover(killed, world.now()));
         reach("the zone does not contain the expected records", truth.returnBound(), truth::difference);

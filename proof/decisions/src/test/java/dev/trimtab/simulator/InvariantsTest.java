@@ -239,11 +239,11 @@ class InvariantsTest {
         assertThat(broken()).isEmpty();
         RoundView stuck = failing(controller.view().orElseThrow(), A);
         DecisionRules decisions = new DecisionRules(world, world.invariants()::broken);
-        EscapeRules escapes = new EscapeRules(world, decisions, world.invariants()::broken);
-        escapes.roundOver(controller, stuck);
+        FailoverRules failovers = new FailoverRules(world, decisions, world.invariants()::broken);
+        failovers.roundOver(controller, stuck);
         run(Duration.ofMinutes(3));
         assertThat(broken()).isEmpty();
-        escapes.roundOver(controller, stuck);
+        failovers.roundOver(controller, stuck);
 
         assertThat(broken())
                 .anySatisfy(what -> assertThat(what)

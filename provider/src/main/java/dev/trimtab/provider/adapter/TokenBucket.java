@@ -84,11 +84,11 @@ public class TokenBucket {
         lock.lock();
         try {
             while (true) {
-                if (!failover && priority.get() == Priority.ESCAPE) {
+                if (!failover && priority.get() == Priority.FAILOVER) {
                     failover = true;
                     failovers++;
                 }
-                long wait = waitNanos(failover ? Priority.ESCAPE : Priority.ORDINARY, now());
+                long wait = waitNanos(failover ? Priority.FAILOVER : Priority.ORDINARY, now());
                 if (wait <= 0) {
                     full += stepNanos;
                     return Optional.empty();
@@ -116,7 +116,7 @@ public class TokenBucket {
     }
 
     private int reserved(Priority priority) {
-        return priority == Priority.ESCAPE ? 0 : reserved;
+        return priority == Priority.FAILOVER ? 0 : reserved;
     }
 
     /** Number of tokens that may be taken now. */

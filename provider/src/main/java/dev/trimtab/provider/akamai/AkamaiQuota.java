@@ -49,7 +49,7 @@ final class AkamaiQuota implements ApiClient.Quota {
     /** Never waits: the pauses are longer than a call may take. */
     @Override
     public synchronized Optional<Duration> acquire(ApiClient.Call call, Supplier<Priority> priority, Duration most) {
-        boolean first = priority.get() == Priority.ESCAPE || blockedUntil.isAfter(reservedUntil);
+        boolean first = priority.get() == Priority.FAILOVER || blockedUntil.isAfter(reservedUntil);
         return Optional.of(Duration.between(clock.instant(), first ? blockedUntil : reservedUntil))
                 .filter(Duration::isPositive);
     }

@@ -58,7 +58,7 @@ final class AzureQuota implements ApiClient.Quota {
     @Override
     public Optional<Duration> acquire(ApiClient.Call call, Supplier<Priority> priority, Duration most) {
         Instant now = clock.instant();
-        Map<String, Instant> from = priority.get() == Priority.ESCAPE ? failoversFrom : ordinaryFrom;
+        Map<String, Instant> from = priority.get() == Priority.FAILOVER ? failoversFrom : ordinaryFrom;
         Duration pause = Duration.between(now, from.getOrDefault(call.method(), now));
         if (pause.isPositive() || !call.method().equals("PUT")) {
             return Optional.of(pause).filter(Duration::isPositive);

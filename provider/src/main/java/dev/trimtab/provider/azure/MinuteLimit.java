@@ -24,7 +24,7 @@ final class MinuteLimit {
         while (!calls.isEmpty() && !calls.getFirst().plus(MINUTE).isAfter(now)) {
             calls.removeFirst();
         }
-        int most = priority == Priority.ESCAPE ? callsMax : callsMax / 2;
+        int most = priority == Priority.FAILOVER ? callsMax : callsMax / 2;
         if (calls.size() < most) {
             calls.addLast(now);
             return Optional.empty();

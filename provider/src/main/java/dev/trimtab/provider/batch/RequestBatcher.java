@@ -142,7 +142,7 @@ public final class RequestBatcher<T, R> {
 
     /** The highest priority among the pending requests. */
     public Priority highestPriority() {
-        return urgentPriorities(pending()).isEmpty() ? Priority.ORDINARY : Priority.ESCAPE;
+        return urgentPriorities(pending()).isEmpty() ? Priority.ORDINARY : Priority.FAILOVER;
     }
 
     /** Thousands of names that are read together share one priority supplier, so each distinct one is called once. */
@@ -150,7 +150,7 @@ public final class RequestBatcher<T, R> {
         return waiting.stream()
                 .map(one -> one.context.priority())
                 .distinct()
-                .filter(priority -> priority.get() == Priority.ESCAPE)
+                .filter(priority -> priority.get() == Priority.FAILOVER)
                 .collect(Collectors.toSet());
     }
 

@@ -37,8 +37,8 @@ public final class SharedWork {
         }
         try {
             return Optional.of(work.apply(new CallContext(
-                    () -> locked(() -> waiting.containsValue(Priority.ESCAPE))
-                            ? Priority.ESCAPE
+                    () -> locked(() -> waiting.containsValue(Priority.FAILOVER))
+                            ? Priority.FAILOVER
                             : context.priority().get(),
                     context.deadline())));
         } finally {

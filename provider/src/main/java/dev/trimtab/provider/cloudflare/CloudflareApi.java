@@ -98,7 +98,7 @@ final class CloudflareApi {
 
     /** Makes a request of its own. */
     Result<ObjectNode> request(Call call, CallContext context) {
-        return context.priority().get() == Priority.ESCAPE || acquireTurn(context)
+        return context.priority().get() == Priority.FAILOVER || acquireTurn(context)
                 ? send(call, context)
                 : ApiClient.noTime();
     }

@@ -47,7 +47,7 @@ final class CloudflareQuota implements ApiClient.Quota {
     private record Limit(long left, long total, Instant until) {
         boolean blocks(Priority priority) {
             long reserved = total / RESERVED_DIVISOR;
-            return left <= (priority == Priority.ESCAPE ? Math.min(UNUSED, reserved) : reserved);
+            return left <= (priority == Priority.FAILOVER ? Math.min(UNUSED, reserved) : reserved);
         }
     }
 

@@ -97,7 +97,7 @@ final class ZoneRecords extends ZoneReader<DnsRecord> {
 
     @Override
     protected boolean acquireTurn(CallContext context) {
-        return context.priority().get() == Priority.ESCAPE || api.acquireTurn(context);
+        return context.priority().get() == Priority.FAILOVER || api.acquireTurn(context);
     }
 
     /**

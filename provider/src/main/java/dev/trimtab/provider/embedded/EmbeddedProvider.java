@@ -107,7 +107,7 @@ public final class EmbeddedProvider extends ServiceAdapter {
                 .orElseGet(() -> zone.replace(
                         now,
                         wanted,
-                        context.priority().get() == Priority.ESCAPE
+                        context.priority().get() == Priority.FAILOVER
                                 ? ServedZone.OnDiskFailure.ANSWER_FROM_MEMORY
                                 : ServedZone.OnDiskFailure.NOTHING_CHANGES));
     }

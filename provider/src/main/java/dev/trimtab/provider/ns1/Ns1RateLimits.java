@@ -71,7 +71,7 @@ final class Ns1RateLimits implements ApiClient.Quota {
             Optional<Integer> remaining = answer.number("x-ratelimit-remaining");
             if (limit.isPresent() && period.isPresent() && remaining.isPresent()) {
                 // The service has not counted calls that are still running.
-                int left = idle ? remaining.get() : Math.min(free(Priority.ESCAPE), remaining.get());
+                int left = idle ? remaining.get() : Math.min(free(Priority.FAILOVER), remaining.get());
                 size = Math.max(1, limit.get());
                 resize(
                         size,
@@ -134,6 +134,6 @@ final class Ns1RateLimits implements ApiClient.Quota {
     /** Whether a quarter of the tokens for reads is spent, so that reads should leave the rest to writes. */
     boolean readsScarce() {
         Bucket reads = bucket(Call.READ);
-        return reads.free(Priority.ESCAPE) < reads.size * 3 / 4;
+        return reads.free(Priority.FAILOVER) < reads.size * 3 / 4;
     }
 }

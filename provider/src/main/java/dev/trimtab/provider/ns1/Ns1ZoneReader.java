@@ -99,7 +99,7 @@ final class Ns1ZoneReader {
 
     /** Empty when one of the records no longer exists, so the list is outdated. */
     private Optional<Result<Found>> each(SteeredName name, List<Entry> entries, CallContext context) {
-        boolean cacheAllowed = context.priority().get() != Priority.ESCAPE && tokens.readsScarce();
+        boolean cacheAllowed = context.priority().get() != Priority.FAILOVER && tokens.readsScarce();
         List<Ns1Record> records = new ArrayList<>();
         String version = "";
         for (Entry entry : entries) {
@@ -131,7 +131,7 @@ final class Ns1ZoneReader {
      * many calls; other reads share a list.
      */
     Result<List<String>> texts(SteeredName name, CallContext context) {
-        if (context.priority().get() != Priority.ESCAPE) {
+        if (context.priority().get() != Priority.FAILOVER) {
             return index.now(name, context)
                     .then(here -> here.stream().anyMatch(entry -> entry.type().equals("TXT"))
                             ? text(name, context)

@@ -51,7 +51,7 @@ final class ChangeBudget extends TokenBucket {
      */
     void refused(int changes) {
         if (changes > PER_SECOND) {
-            setLeft(Math.min(free(Priority.ESCAPE), changes / 2));
+            setLeft(Math.min(free(Priority.FAILOVER), changes / 2));
         }
     }
 }

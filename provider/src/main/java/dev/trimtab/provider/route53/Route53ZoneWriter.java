@@ -75,9 +75,9 @@ final class Route53ZoneWriter extends ZoneWriter<Route53ZoneMark, Route53ZoneWri
     @Override
     protected int fitting(List<PendingRequest<Write<NameChange>, WriteResult>> inOrder) {
         List<PendingRequest<Write<NameChange>, WriteResult>> urgent = inOrder.stream()
-                .filter(one -> one.priority() == Priority.ESCAPE)
+                .filter(one -> one.priority() == Priority.FAILOVER)
                 .toList();
-        return Math.max(fitting(inOrder, Priority.ORDINARY), fitting(urgent, Priority.ESCAPE));
+        return Math.max(fitting(inOrder, Priority.ORDINARY), fitting(urgent, Priority.FAILOVER));
     }
 
     private int fitting(List<PendingRequest<Write<NameChange>, WriteResult>> inOrder, Priority priority) {

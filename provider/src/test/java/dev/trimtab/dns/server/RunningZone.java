@@ -103,7 +103,7 @@ public final class RunningZone implements AutoCloseable {
 
     /** Writes one CNAME as a failover. */
     WriteResult writeFailover(String name, String host) {
-        return write(name, RecordType.CNAME, only(host), Priority.ESCAPE);
+        return write(name, RecordType.CNAME, only(host), Priority.FAILOVER);
     }
 
     private static List<WeightedAnswer> only(String host) {

@@ -19,17 +19,17 @@ class CallBudgetTest {
     @Test
     void half_of_the_burst_is_reserved_for_failovers() {
         assertThat(atOnce(Priority.ORDINARY)).isEqualTo(3);
-        assertThat(atOnce(Priority.ESCAPE)).isEqualTo(3);
-        assertThat(atOnce(Priority.ESCAPE)).isZero();
+        assertThat(atOnce(Priority.FAILOVER)).isEqualTo(3);
+        assertThat(atOnce(Priority.FAILOVER)).isZero();
     }
 
     @Test
     void failovers_do_not_exceed_the_rate_either() {
-        atOnce(Priority.ESCAPE);
+        atOnce(Priority.FAILOVER);
         now.addAndGet(STEP);
-        assertThat(atOnce(Priority.ESCAPE)).isEqualTo(1);
+        assertThat(atOnce(Priority.FAILOVER)).isEqualTo(1);
         now.addAndGet(100 * STEP);
-        assertThat(atOnce(Priority.ESCAPE)).isEqualTo(CallBudget.AT_ONCE);
+        assertThat(atOnce(Priority.FAILOVER)).isEqualTo(CallBudget.AT_ONCE);
     }
 
     @Test
@@ -43,9 +43,9 @@ class CallBudgetTest {
 
     @Test
     void a_waiting_failover_goes_before_all_other_calls() {
-        atOnce(Priority.ESCAPE);
+        atOnce(Priority.FAILOVER);
         CompletableFuture<Boolean> failover =
-                CompletableFuture.supplyAsync(() -> budget.acquire(() -> Priority.ESCAPE, Duration.ofHours(1)));
+                CompletableFuture.supplyAsync(() -> budget.acquire(() -> Priority.FAILOVER, Duration.ofHours(1)));
         Awaitility.await().until(() -> budget.waitNanos(Priority.ORDINARY, Long.MAX_VALUE / 2) > 0);
 
         now.addAndGet(4 * STEP);
@@ -61,7 +61,7 @@ class CallBudgetTest {
         CompletableFuture<Boolean> look =
                 CompletableFuture.supplyAsync(() -> budget.acquire(priority::get, Duration.ofHours(1)));
 
-        priority.set(Priority.ESCAPE);
+        priority.set(Priority.FAILOVER);
 
         assertThat(look.join())
                 .as("uses the calls reserved for failovers, since no time has passed")

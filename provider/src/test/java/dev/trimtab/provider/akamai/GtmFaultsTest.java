@@ -50,7 +50,7 @@ class GtmFaultsTest extends GtmTestCase {
         read(provider, NAME);
 
         assertThat(provider.apply(back, LONG)).isInstanceOf(WriteResult.Throttled.class);
-        assertThat(provider.apply(failover, Priority.ESCAPE, LONG)).isEqualTo(new WriteResult.Accepted());
+        assertThat(provider.apply(failover, Priority.FAILOVER, LONG)).isEqualTo(new WriteResult.Accepted());
     }
 
     @Test

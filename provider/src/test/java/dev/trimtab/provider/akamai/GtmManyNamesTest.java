@@ -75,7 +75,7 @@ class GtmManyNamesTest extends GtmTestCase {
                 .skip(1)
                 .forEach(change -> threads.add(Thread.ofVirtual().start(() -> provider.apply(change, LONG))));
         await().until(() -> threads.stream().allMatch(thread -> thread.getState() == Thread.State.TIMED_WAITING));
-        threads.add(Thread.ofVirtual().start(() -> provider.apply(failover, Priority.ESCAPE, LONG)));
+        threads.add(Thread.ofVirtual().start(() -> provider.apply(failover, Priority.FAILOVER, LONG)));
         await().until(() -> threads.getLast().getState() == Thread.State.TIMED_WAITING);
 
         service.release();

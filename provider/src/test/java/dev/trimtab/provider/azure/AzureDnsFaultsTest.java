@@ -86,13 +86,13 @@ class AzureDnsFaultsTest extends AzureTestCase {
     void when_others_have_used_up_the_writes_of_a_zone_nothing_is_sent_before_the_pause_is_over() {
         Change change = planned(provider, set(RECORD, 1, 10_000));
         service.records().useUpWrites();
-        assertThat(provider.apply(change, Priority.ESCAPE, LONG)).isInstanceOf(WriteResult.Throttled.class);
+        assertThat(provider.apply(change, Priority.FAILOVER, LONG)).isInstanceOf(WriteResult.Throttled.class);
 
-        assertThat(provider.apply(change, Priority.ESCAPE, LONG)).isInstanceOf(WriteResult.Throttled.class);
+        assertThat(provider.apply(change, Priority.FAILOVER, LONG)).isInstanceOf(WriteResult.Throttled.class);
         assertThat(service.writeCalls()).as("not asked again at once").hasSize(1);
 
         ahead = Duration.ofSeconds(61);
-        assertThat(provider.apply(change, Priority.ESCAPE, LONG)).isEqualTo(new WriteResult.Accepted());
+        assertThat(provider.apply(change, Priority.FAILOVER, LONG)).isEqualTo(new WriteResult.Accepted());
     }
 
     @Test

@@ -27,7 +27,7 @@ class RecordCacheTest {
                 },
                 (from, context) -> {
                     listing.set(true);
-                    await().until(() -> context.priority().get() == Priority.ESCAPE);
+                    await().until(() -> context.priority().get() == Priority.FAILOVER);
                     return Result.of(new RecordCache.Page(List.of(), Optional.empty()));
                 },
                 InstantSource.system(),
@@ -37,7 +37,7 @@ class RecordCacheTest {
                 CompletableFuture.supplyAsync(() -> cache.lookUp("a", CallContext.of(Priority.ORDINARY, LONG)));
         await().untilTrue(listing);
 
-        Result<List<ObjectNode>> failover = cache.lookUp("b", CallContext.of(Priority.ESCAPE, LONG));
+        Result<List<ObjectNode>> failover = cache.lookUp("b", CallContext.of(Priority.FAILOVER, LONG));
 
         assertThat(List.of(look.join(), failover)).containsOnly(Result.of(List.of()));
     }

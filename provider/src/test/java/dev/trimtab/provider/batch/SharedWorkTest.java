@@ -37,11 +37,11 @@ class SharedWorkTest {
         assertThat(shared.priority().get()).isEqualTo(Priority.ORDINARY);
 
         CompletableFuture<Void> read = start("read", Priority.ORDINARY);
-        CompletableFuture<Void> failover = start("failover", Priority.ESCAPE);
+        CompletableFuture<Void> failover = start("failover", Priority.FAILOVER);
 
         assertThat(shared.priority().get())
                 .as("the running task delays the failover")
-                .isEqualTo(Priority.ESCAPE);
+                .isEqualTo(Priority.FAILOVER);
         end.complete(null);
         CompletableFuture.allOf(read, failover).join();
         assertThat(order).containsExactly("failover", "read");

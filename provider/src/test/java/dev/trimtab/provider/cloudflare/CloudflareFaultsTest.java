@@ -58,9 +58,9 @@ class CloudflareFaultsTest extends CloudflareTestCase<CloudflareProvider> {
         assertThat(trouble(NAME)).as("a quarter is left").isEqualTo(Trouble.UNREACHABLE);
         assertThat(service.calls()).hasSize(calls);
 
-        assertThat(provider.read(NAME, Priority.ESCAPE, LONG)).isInstanceOf(ReadResult.Read.class);
+        assertThat(provider.read(NAME, Priority.FAILOVER, LONG)).isInstanceOf(ReadResult.Read.class);
         Change failover = ((Proposal.Write) provider.plan(set(NAME, 2, 0, 10_000), held)).change();
-        assertThat(provider.apply(failover, Priority.ESCAPE, LONG)).isEqualTo(new WriteResult.Accepted());
+        assertThat(provider.apply(failover, Priority.FAILOVER, LONG)).isEqualTo(new WriteResult.Accepted());
 
         ahead = Duration.ofSeconds(31);
         service.left(1_200);

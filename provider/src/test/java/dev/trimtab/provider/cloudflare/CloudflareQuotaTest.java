@@ -16,7 +16,7 @@ class CloudflareQuotaTest {
         quota.update("\"default\";r=1000;t=200, \"burst\";r=20;t=7", "\"default\";q=1200;w=300, \"burst\";q=100;w=60");
 
         assertThat(quota.wait(Priority.ORDINARY)).contains(Duration.ofSeconds(7));
-        assertThat(quota.wait(Priority.ESCAPE)).isEmpty();
+        assertThat(quota.wait(Priority.FAILOVER)).isEmpty();
         now = now.plusSeconds(7);
         assertThat(quota.wait(Priority.ORDINARY)).isEmpty();
     }
@@ -25,7 +25,7 @@ class CloudflareQuotaTest {
     void the_last_calls_before_a_block_are_never_made() {
         quota.update("\"default\";r=10;t=30", "\"default\";q=1200;w=300");
 
-        assertThat(quota.wait(Priority.ESCAPE)).contains(Duration.ofSeconds(30));
+        assertThat(quota.wait(Priority.FAILOVER)).contains(Duration.ofSeconds(30));
     }
 
     @Test
@@ -35,7 +35,7 @@ class CloudflareQuotaTest {
             made++;
         }
         assertThat(made).isEqualTo(CloudflareQuota.CALLS * 3 / 4);
-        assertThat(quota.wait(Priority.ESCAPE)).isEmpty();
+        assertThat(quota.wait(Priority.FAILOVER)).isEmpty();
         now = now.plus(CloudflareQuota.WINDOW);
         assertThat(quota.wait(Priority.ORDINARY)).isEmpty();
     }

@@ -149,10 +149,10 @@ class LoadBalancerFaultsTest extends CloudflareTestCase<LoadBalancerProvider> {
         for (int i = 0; i < provider.lanes(); i++) {
             lanes.add(Thread.ofVirtual().start(() -> {
                 for (SteeredName name = queue.poll(); name != null; name = queue.poll()) {
-                    Snapshot held = ((ReadResult.Read) provider.read(name, Priority.ESCAPE, LONG)).snapshot();
+                    Snapshot held = ((ReadResult.Read) provider.read(name, Priority.FAILOVER, LONG)).snapshot();
                     Change change = ((Proposal.Write) provider.plan(wanted.apply(name), held)).change();
-                    provider.apply(change, Priority.ESCAPE, LONG);
-                    provider.read(name, Priority.ESCAPE, LONG);
+                    provider.apply(change, Priority.FAILOVER, LONG);
+                    provider.read(name, Priority.FAILOVER, LONG);
                 }
             }));
         }

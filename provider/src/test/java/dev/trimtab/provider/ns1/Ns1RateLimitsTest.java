@@ -26,11 +26,11 @@ class Ns1RateLimitsTest extends Ns1TestCase {
             ordinary++;
         }
         int failovers = 0;
-        while (tokens.acquire(Call.CREATE, () -> Priority.ESCAPE, AT_ONCE).isEmpty()) {
+        while (tokens.acquire(Call.CREATE, () -> Priority.FAILOVER, AT_ONCE).isEmpty()) {
             failovers++;
         }
         assertThat(List.of(ordinary, failovers)).isEqualTo(List.of(50, 50));
-        assertThat(tokens.acquire(Call.CREATE, () -> Priority.ESCAPE, AT_ONCE).orElseThrow())
+        assertThat(tokens.acquire(Call.CREATE, () -> Priority.FAILOVER, AT_ONCE).orElseThrow())
                 .isBetween(Duration.ofSeconds(1), Duration.ofSeconds(2));
         assertThat(tokens.acquire(Call.UPDATE, () -> Priority.ORDINARY, AT_ONCE))
                 .as("another kind of call")
@@ -39,7 +39,8 @@ class Ns1RateLimitsTest extends Ns1TestCase {
         ahead = Duration.ofSeconds(3);
         assertThat(tokens.acquire(Call.CREATE, () -> Priority.ORDINARY, AT_ONCE))
                 .isPresent();
-        assertThat(tokens.acquire(Call.CREATE, () -> Priority.ESCAPE, AT_ONCE)).isEmpty();
+        assertThat(tokens.acquire(Call.CREATE, () -> Priority.FAILOVER, AT_ONCE))
+                .isEmpty();
     }
 
     @Test
@@ -108,7 +109,7 @@ class Ns1RateLimitsTest extends Ns1TestCase {
         read(provider, NAME);
         int asked = service.calls().size();
 
-        assertThat(provider.read(NAME, Priority.ESCAPE, LONG)).isInstanceOf(ReadResult.Read.class);
+        assertThat(provider.read(NAME, Priority.FAILOVER, LONG)).isInstanceOf(ReadResult.Read.class);
         assertThat(service.calls()).hasSize(asked + 1);
 
         provider.strayed(NAME, set(NAME, 1, 10_000).mark().generation());

@@ -174,7 +174,7 @@ class PowerDnsFaultsTest {
                          "records":[{"content":"\\"hold: by hand\\"","disabled":false}]}]}""".formatted(hold))));
 
         try (PowerDnsProvider provider = provider(key())) {
-            assertThat(provider.texts(List.of(hold, parent), Priority.ESCAPE, LONG))
+            assertThat(provider.texts(List.of(hold, parent), Priority.FAILOVER, LONG))
                     .isInstanceOfSatisfying(
                             TextsRead.Unreadable.class,
                             unreadable ->

@@ -18,27 +18,27 @@ class ChangeBudgetTest {
 
     @Test
     void failovers_may_use_the_changes_that_returns_leave() {
-        assertThat(budget.free(Priority.ESCAPE)).isEqualTo(1_400);
+        assertThat(budget.free(Priority.FAILOVER)).isEqualTo(1_400);
         assertThat(budget.free(Priority.ORDINARY)).isEqualTo(1_000);
 
         budget.spend(1_300);
 
-        assertThat(budget.free(Priority.ESCAPE)).isEqualTo(100);
+        assertThat(budget.free(Priority.FAILOVER)).isEqualTo(100);
         assertThat(budget.free(Priority.ORDINARY)).isZero();
-        assertThat(budget.wait(300, Priority.ESCAPE)).isEqualTo(Duration.ofSeconds(2));
+        assertThat(budget.wait(300, Priority.FAILOVER)).isEqualTo(Duration.ofSeconds(2));
         pass(Duration.ofSeconds(2));
-        assertThat(budget.wait(300, Priority.ESCAPE)).isZero();
+        assertThat(budget.wait(300, Priority.FAILOVER)).isZero();
         pass(Duration.ofHours(1));
-        assertThat(budget.free(Priority.ESCAPE)).isEqualTo(1_400);
+        assertThat(budget.free(Priority.FAILOVER)).isEqualTo(1_400);
     }
 
     @Test
     void a_refused_large_batch_makes_the_next_one_smaller() {
         budget.refused(50);
-        assertThat(budget.free(Priority.ESCAPE)).isEqualTo(1_400);
+        assertThat(budget.free(Priority.FAILOVER)).isEqualTo(1_400);
 
         budget.refused(1_000);
-        assertThat(budget.free(Priority.ESCAPE)).isEqualTo(500);
+        assertThat(budget.free(Priority.FAILOVER)).isEqualTo(500);
     }
 
     @Test
@@ -47,9 +47,9 @@ class ChangeBudgetTest {
 
         budget.resize(1_400, 400, Duration.ofMillis(1));
 
-        assertThat(budget.free(Priority.ESCAPE)).isEqualTo(400);
+        assertThat(budget.free(Priority.FAILOVER)).isEqualTo(400);
         pass(Duration.ofMillis(100));
-        assertThat(budget.free(Priority.ESCAPE)).isEqualTo(500);
+        assertThat(budget.free(Priority.FAILOVER)).isEqualTo(500);
     }
 
     @Test

@@ -58,7 +58,7 @@ public record ParallelNames(DnsProvider provider) {
             throws InterruptedException {
         Function<Change, WriteResult> apply = change -> provider.apply(
                 change,
-                change.wanted().name().value().startsWith(hurried) ? Priority.ESCAPE : Priority.ORDINARY,
+                change.wanted().name().value().startsWith(hurried) ? Priority.FAILOVER : Priority.ORDINARY,
                 AMPLE);
         service.hold();
         return behindFirst(service, changes, apply);

@@ -101,7 +101,7 @@ public abstract class ProviderTestCase<F extends FakeService<?>, P extends DnsPr
 
     /** Writes with the priority of a failover. */
     protected final WriteResult writeFailover(RecordSet wanted) {
-        return provider.apply(planned(provider, wanted), Priority.ESCAPE, LONG);
+        return provider.apply(planned(provider, wanted), Priority.FAILOVER, LONG);
     }
 
     /**

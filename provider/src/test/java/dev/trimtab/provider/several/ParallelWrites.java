@@ -57,7 +57,7 @@ final class ParallelWrites extends SampleSets {
                 quarter.countDown();
             });
             quarter.await();
-            publish(set(failoverName, 2, 0, 10_000), Priority.ESCAPE);
+            publish(set(failoverName, 2, 0, 10_000), Priority.FAILOVER);
             int waited = names.size() - published.get();
             for (Future<?> lane : lanes) {
                 lane.get();

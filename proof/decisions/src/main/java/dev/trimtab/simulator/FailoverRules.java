@@ -32,7 +32,7 @@ import java.util.function.Consumer;
  * operator, a missing quorum or a DNS provider that accepts no writes may keep them there, and a safety rule for at
  * most one minute.
  */
-final class EscapeRules {
+final class FailoverRules {
     /** A target that users left within this time must be healthy for one TTL before they return. */
     private static final Duration JUST_LEFT = Duration.ofMinutes(5);
 
@@ -46,7 +46,7 @@ final class EscapeRules {
     /** Since when users could have been moved, by controller, name, region and CDN. */
     private final Map<String, Instant> freeSince = new TreeMap<>();
 
-    EscapeRules(SimulatedWorld world, DecisionRules decisions, Consumer<String> broken) {
+    FailoverRules(SimulatedWorld world, DecisionRules decisions, Consumer<String> broken) {
         this.world = world;
         this.decisions = decisions;
         this.broken = broken;

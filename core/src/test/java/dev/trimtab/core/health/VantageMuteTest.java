@@ -15,8 +15,8 @@ import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
-/** When vantages are ejected from quorums and readmitted, and which reports are ignored. */
-class VantageEjectionTest {
+/** When vantages are muted from quorums and readmitted, and which reports are ignored. */
+class VantageMuteTest {
     private static final Duration MINUTE = Duration.ofMinutes(1);
     private static final Fault DOWN = Fault.of(1, FailureClass.CONNECT);
     private static final Fault NO_RESOLVER = Fault.of(1, FailureClass.NXDOMAIN);
@@ -25,22 +25,21 @@ class VantageEjectionTest {
             new SplittableRandom(1), MINUTE, Scene.networks(4), ProbeKind.APPLICATION, ProbeKind.CACHED_OBJECT);
 
     @Test
-    void a_vantage_that_loses_its_control_group_is_ejected_and_its_probes_do_not_count() {
+    void a_vantage_that_loses_its_control_group_is_muted_and_its_probes_do_not_count() {
         scene.run(Duration.ofMinutes(10));
         int all = scene.of(A).evidence().last().probes();
         scene.controls.put(1, Report.Control.LOST);
         scene.faults = (vantage, cdn, kind) -> vantage == 1 && cdn.equals(A) ? DOWN : Fault.NONE;
         scene.run(Duration.ofMinutes(3));
 
-        assertThat(scene.snapshot.ejection(vantage(1)).orElseThrow().why())
-                .isEqualTo(VantageEjection.Why.CONTROL_GROUP);
+        assertThat(scene.snapshot.mute(vantage(1)).orElseThrow().why()).isEqualTo(VantageMute.Why.CONTROL_GROUP);
         assertThat(scene.of(A).votes()).extracting(Vote::vantage).doesNotContain(vantage(1));
         assertThat(scene.of(A).evidence().last()).isEqualTo(new ProbeCounts(all * 3 / 4, 0));
         assertThat(scene.of(A).evidence().window().failed()).isZero();
     }
 
     @Test
-    void after_an_ejection_a_vantage_starts_from_unknown() {
+    void after_a_mute_a_vantage_starts_from_unknown() {
         scene.run(Duration.ofMinutes(10));
         scene.controls.put(1, Report.Control.LOST);
         scene.faults = (vantage, cdn, kind) -> vantage == 1 ? DOWN : Fault.NONE;
@@ -57,20 +56,20 @@ class VantageEjectionTest {
     }
 
     @Test
-    void an_ejection_ends_when_the_control_group_is_removed_from_the_configuration() {
+    void a_mute_ends_when_the_control_group_is_removed_from_the_configuration() {
         scene.run(Duration.ofMinutes(10));
         scene.controls.put(1, Report.Control.LOST);
         scene.run(Duration.ofMinutes(4));
-        assertThat(scene.snapshot.ejection(vantage(1))).isPresent();
+        assertThat(scene.snapshot.mute(vantage(1))).isPresent();
         // The control group was removed from the configuration, so the agent reports UNKNOWN from now on.
         scene.controls.put(1, Report.Control.UNKNOWN);
         scene.tick();
-        assertThat(scene.snapshot.ejection(vantage(1))).isEmpty();
+        assertThat(scene.snapshot.mute(vantage(1))).isEmpty();
         assertThat(vote(1)).isEqualTo(HealthState.UNKNOWN);
     }
 
     @Test
-    void earlier_clean_intervals_do_not_shorten_the_return_after_an_ejection() {
+    void earlier_clean_intervals_do_not_shorten_the_return_after_a_mute() {
         scene.run(Duration.ofMinutes(60));
         scene.controls.put(1, Report.Control.LOST);
         scene.run(Duration.ofMinutes(4));
@@ -80,18 +79,18 @@ class VantageEjectionTest {
     }
 
     @Test
-    void a_vantage_from_which_all_targets_fail_while_others_pass_is_ejected() {
+    void a_vantage_from_which_all_targets_fail_while_others_pass_is_muted() {
         scene.run(Duration.ofMinutes(10));
         scene.faults = (vantage, cdn, kind) -> vantage == 1 ? DOWN : Fault.NONE;
         scene.tick();
-        assertThat(scene.snapshot.ejection(vantage(1)).orElseThrow().why()).isEqualTo(VantageEjection.Why.DISAGREES);
-        assertThat(scene.snapshot.ejection(vantage(1)).orElseThrow().reason())
+        assertThat(scene.snapshot.mute(vantage(1)).orElseThrow().why()).isEqualTo(VantageMute.Why.DISAGREES);
+        assertThat(scene.snapshot.mute(vantage(1)).orElseThrow().reason())
                 .contains("all 3 targets", "3 other networks");
         assertThat(scene.states()).containsOnly(Verdict.State.HEALTHY);
 
         scene.faults = (vantage, cdn, kind) -> Fault.NONE;
         scene.run(Duration.ofMinutes(20));
-        assertThat(scene.snapshot.ejection(vantage(1))).isEmpty();
+        assertThat(scene.snapshot.mute(vantage(1))).isEmpty();
         assertThat(vote(1)).isEqualTo(HealthState.HEALTHY);
     }
 
@@ -102,8 +101,8 @@ class VantageEjectionTest {
                 vantage == 2 ? NO_RESOLVER : cdn.equals(A) ? Fault.of(1, FailureClass.STATUS) : Fault.NONE;
         three.run(Duration.ofMinutes(10));
 
-        assertThat(three.snapshot.ejection(vantage(2)).orElseThrow().why()).isEqualTo(VantageEjection.Why.DISAGREES);
-        assertThat(three.snapshot.ejection(vantage(2)).orElseThrow().reason())
+        assertThat(three.snapshot.mute(vantage(2)).orElseThrow().why()).isEqualTo(VantageMute.Why.DISAGREES);
+        assertThat(three.snapshot.mute(vantage(2)).orElseThrow().reason())
                 .contains(
                         "all 2 targets fail from it (nxdomain)", "1 other network and its neighbours", "its resolver");
         assertThat(three.state(A)).isEqualTo(Verdict.State.UNHEALTHY);
@@ -111,42 +110,42 @@ class VantageEjectionTest {
     }
 
     @Test
-    void a_faulty_vantage_stays_ejected_when_a_cdn_fails_in_the_same_way() {
+    void a_faulty_vantage_stays_muted_when_a_cdn_fails_in_the_same_way() {
         Scene three = threeInTwoNetworks();
         three.run(Duration.ofMinutes(10));
         three.faults = (vantage, cdn, kind) -> vantage == 2 ? DOWN : Fault.NONE;
         three.run(Duration.ofMinutes(2));
-        assertThat(three.snapshot.ejection(vantage(2))).isPresent();
+        assertThat(three.snapshot.mute(vantage(2))).isPresent();
 
         three.faults = (vantage, cdn, kind) -> vantage == 2 || cdn.equals(A) ? DOWN : Fault.NONE;
         three.run(Duration.ofMinutes(5));
-        assertThat(three.snapshot.ejection(vantage(2))).isPresent();
+        assertThat(three.snapshot.mute(vantage(2))).isPresent();
         assertThat(three.state(A)).isEqualTo(Verdict.State.UNHEALTHY);
         assertThat(three.state(B)).isEqualTo(Verdict.State.HEALTHY);
     }
 
     @Test
-    void a_vantage_is_not_ejected_when_one_cdn_fails_everywhere_and_the_other_only_there() {
+    void a_vantage_is_not_muted_when_one_cdn_fails_everywhere_and_the_other_only_there() {
         Scene three = threeInTwoNetworks();
         three.run(Duration.ofMinutes(10));
         three.faults = (vantage, cdn, kind) -> vantage == 2 || cdn.equals(A) ? DOWN : Fault.NONE;
         three.run(Duration.ofMinutes(5));
 
-        assertThat(three.snapshot.ejection(vantage(2))).isEmpty();
+        assertThat(three.snapshot.mute(vantage(2))).isEmpty();
         assertThat(three.state(B)).as("its network disagrees with itself").isEqualTo(Verdict.State.UNKNOWN);
     }
 
     @Test
-    void the_first_vantage_to_see_an_outage_of_all_targets_is_not_ejected() {
+    void the_first_vantage_to_see_an_outage_of_all_targets_is_not_muted() {
         scene.run(Duration.ofMinutes(10));
         scene.faults = (vantage, cdn, kind) -> DOWN;
         scene.silent.addAll(List.of(0, 2, 3));
         scene.tick();
         assertThat(vote(1)).isEqualTo(HealthState.UNHEALTHY);
-        assertThat(scene.snapshot.ejection(vantage(1))).isEmpty();
+        assertThat(scene.snapshot.mute(vantage(1))).isEmpty();
         scene.silent.clear();
         scene.tick();
-        assertThat(scene.snapshot.ejection(vantage(1))).isEmpty();
+        assertThat(scene.snapshot.mute(vantage(1))).isEmpty();
         assertThat(scene.of(A).agreeing()).isEqualTo(4);
     }
 
@@ -156,67 +155,65 @@ class VantageEjectionTest {
         enough.run(Duration.ofMinutes(10));
         enough.faults = (vantage, cdn, kind) -> vantage == 1 ? DOWN : Fault.NONE;
         enough.run(Duration.ofMinutes(2));
-        assertThat(enough.snapshot.ejection(vantage(1))).isPresent();
-        assertThat(enough.snapshot.ejection(vantage(0))).isEmpty();
+        assertThat(enough.snapshot.mute(vantage(1))).isPresent();
+        assertThat(enough.snapshot.mute(vantage(0))).isEmpty();
 
         Scene tooFew = new Scene(new SplittableRandom(1), MINUTE, List.of(0, 0), ProbeKind.CACHED_OBJECT);
         tooFew.run(Duration.ofMinutes(10));
         tooFew.faults = (vantage, cdn, kind) -> vantage == 1 ? DOWN : Fault.NONE;
         tooFew.run(Duration.ofMinutes(2));
-        assertThat(tooFew.snapshot.ejection(vantage(1))).isEmpty();
+        assertThat(tooFew.snapshot.mute(vantage(1))).isEmpty();
     }
 
     @Test
-    void a_vantage_in_a_lossy_network_is_ejected_too() {
+    void a_vantage_in_a_lossy_network_is_muted_too() {
         Scene lossy = new Scene(
                 new SplittableRandom(2), MINUTE, Scene.networks(6), ProbeKind.APPLICATION, ProbeKind.CACHED_OBJECT);
         lossy.run(Duration.ofMinutes(10));
         lossy.faults = (vantage, cdn, kind) -> vantage == 1 ? Fault.of(0.5, FailureClass.TIMEOUT) : Fault.NONE;
         lossy.run(Duration.ofMinutes(20));
-        assertThat(lossy.snapshot.ejection(vantage(1))).isPresent();
+        assertThat(lossy.snapshot.mute(vantage(1))).isPresent();
         assertThat(lossy.states()).containsOnly(Verdict.State.HEALTHY);
     }
 
     @Test
-    void a_vantage_from_which_only_one_cdn_fails_is_not_ejected() {
+    void a_vantage_from_which_only_one_cdn_fails_is_not_muted() {
         scene.run(Duration.ofMinutes(10));
         scene.faults = (vantage, cdn, kind) -> vantage == 1 && cdn.equals(A) ? DOWN : Fault.NONE;
         scene.run(Duration.ofMinutes(3));
-        assertThat(scene.snapshot.ejection(vantage(1))).isEmpty();
+        assertThat(scene.snapshot.mute(vantage(1))).isEmpty();
         assertThat(vote(1)).isEqualTo(HealthState.UNHEALTHY);
         assertThat(scene.state(A)).isEqualTo(Verdict.State.HEALTHY);
     }
 
     @Test
-    void a_vantage_that_reaches_one_target_is_not_ejected() {
+    void a_vantage_that_reaches_one_target_is_not_muted() {
         scene.run(Duration.ofMinutes(10));
         scene.faults = (vantage, cdn, kind) -> vantage == 1 && !cdn.equals(ORIGIN) ? DOWN : Fault.NONE;
         scene.run(Duration.ofMinutes(3));
-        assertThat(scene.snapshot.ejection(vantage(1))).isEmpty();
+        assertThat(scene.snapshot.mute(vantage(1))).isEmpty();
         assertThat(vote(1)).isEqualTo(HealthState.UNHEALTHY);
     }
 
     @Test
-    void no_vantage_is_ejected_when_all_targets_fail_everywhere() {
+    void no_vantage_is_muted_when_all_targets_fail_everywhere() {
         scene.run(Duration.ofMinutes(10));
         scene.faults = (vantage, cdn, kind) -> DOWN;
         scene.run(Duration.ofMinutes(3));
         for (int i = 0; i < 4; i++) {
-            assertThat(scene.snapshot.ejection(vantage(i))).isEmpty();
+            assertThat(scene.snapshot.mute(vantage(i))).isEmpty();
         }
         assertThat(scene.of(A).attribution()).isEqualTo(Attribution.OURSELVES);
     }
 
     @Test
-    void no_vantage_is_ejected_in_a_brownout_that_all_see() {
+    void no_vantage_is_muted_in_a_brownout_that_all_see() {
         scene.run(Duration.ofMinutes(10));
         scene.faults = (vantage, cdn, kind) -> Fault.of(0.3, FailureClass.TIMEOUT);
         for (int i = 0; i < 60; i++) {
             scene.tick();
             for (int v = 0; v < 4; v++) {
-                assertThat(scene.snapshot.ejection(vantage(v)))
-                        .as("minute %s", i)
-                        .isEmpty();
+                assertThat(scene.snapshot.mute(vantage(v))).as("minute %s", i).isEmpty();
             }
         }
     }

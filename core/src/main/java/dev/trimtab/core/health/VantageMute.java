@@ -3,7 +3,7 @@ package dev.trimtab.core.health;
 import java.time.Instant;
 
 /** Why a vantage counts in no quorum at the moment. */
-public record VantageEjection(Why why, Instant since, String reason) {
+public record VantageMute(Why why, Instant since, String reason) {
     /** The reason as a closed list. */
     public enum Why {
         /** It does not reach its control group. */
