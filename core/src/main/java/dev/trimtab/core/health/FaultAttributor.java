@@ -91,8 +91,8 @@ final class FaultAttributor {
     }
 
     private Finding edge(TargetEvaluation edge) {
-        if (originAtFault(edge) && !downBesideOthers(edge)) {
-            if (edge.state().usable() && edges.stream().anyMatch(this::downBesideOthers)) {
+        if (originAtFault(edge) && !hasOwnOutage(edge)) {
+            if (edge.state().usable() && edges.stream().anyMatch(this::hasOwnOutage)) {
                 // It stays usable, because it serves the users of the other edge better.
                 return new Finding(edge.state(), Attribution.ORIGIN, originReason(edge));
             }
@@ -138,7 +138,7 @@ final class FaultAttributor {
     }
 
     /** Whether an edge is down, and certainly fails more than twice as often as another with the same origin. */
-    private boolean downBesideOthers(TargetEvaluation edge) {
+    private boolean hasOwnOutage(TargetEvaluation edge) {
         Evidence own = edge.evidence();
         return edge.state() == Verdict.State.UNHEALTHY
                 && own.last().failed() == own.last().probes()

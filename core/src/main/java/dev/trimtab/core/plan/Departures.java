@@ -239,12 +239,14 @@ final class Departures {
 
     /** Users of drained targets. A drain needs no quorum, but no users are sent to a target that is known to fail. */
     List<Departure> drains() {
+        // If a rule refuses the edges, the operator should hear that. Users must not bypass all CDNs instead.
+        boolean edgesOnly = targets().anyMatch(to -> to.edge() && refused.refuses(to));
         return each(from -> from.drain()
                 .filter(drain -> !from.lastResort())
                 .flatMap(drain -> leave(
                         from,
                         from.heldBp(),
-                        ranked(to -> withoutProbes(to) && !awaitsVerdict(drain, to)),
+                        ranked(to -> withoutProbes(to) && !awaitsVerdict(drain, to) && (to.edge() || !edgesOnly)),
                         () -> Optional.of(from + " is drained, but keeps " + Shares.percent(from.heldBp())
                                 + ": no other target may take users"))));
     }

@@ -123,15 +123,18 @@ final class GoalMoves {
     }
 
     /**
-     * Whether a target keeps its extra users for one that they will return to, so that they move only once. The goal has no share
-     * for a target that fails, is drained or ends. An origin or a standby keeps nobody.
+     * Whether a target keeps its extra users for another whose return has begun or has a time, so that they move only once. An
+     * origin or a standby keeps nobody.
      */
     private boolean awaitsReturn(Target from) {
         return from.in()
                 && !from.standsIn()
                 && situation
                         .probed(from.region())
-                        .anyMatch(away -> !away.in() && away.weight() > 0 && !away.ending() && !away.leaving());
+                        .filter(away -> away.weight() > 0 && !away.ending() && !away.leaving())
+                        .anyMatch(away -> away.returning()
+                                || (away.state().returnsAt().isPresent()
+                                        && !away.returns().asksFirst()));
     }
 
     /** Targets above their limits give up as many users as they must, as far as others have room for them. */

@@ -74,6 +74,7 @@ record GoalShares(Situation situation, Plan plan, boolean limited, boolean enoug
     /** Whether no users can return yet, while an origin or a standby serves them: others should have them until then. */
     private static boolean returnsLate(Target target) {
         return target.state() instanceof TargetState.Away
+                && !target.standsIn()
                 && !target.returns().over(target.state())
                 && target.situation().probed(target.region()).anyMatch(Target::standsIn);
     }

@@ -194,7 +194,7 @@ public final class Planner {
                         : oneAnswer(why, refused, any -> true);
             case RETURN -> towardsGoal.returned(refused);
         };
-        return given.current().equals(situation.current()) ? proposed : proposed.map(this::fromSplit);
+        return given.current().equals(situation.current()) ? proposed : proposed.map(this::fromPublishedShares);
     }
 
     /** What limits the last proposal, or why there is none, by region. */
@@ -455,7 +455,7 @@ public final class Planner {
     }
 
     /** The same moves, from the split that is still published: it ends only where users move, and the safety rules see that. */
-    private Proposal fromSplit(Proposal moves) {
+    private Proposal fromPublishedShares(Proposal moves) {
         Plan base = moves.base().orElseThrow();
         Plan plan = moves.plan();
         for (RegionId region : situation.regions()) {

@@ -132,8 +132,11 @@ final class ReturnConditions {
     boolean mayRelieve(Target from) {
         Verdict verdict = target.verdict();
         Duration holdDown = target.standing().relapses().holdDown(failback, situation.now());
+        boolean justReduced = target.state() instanceof TargetState.Eased eased
+                && !situation.reached(eased.steppedAt().plus(holdDown));
         return target.rested()
-                || (situation.reached(verdict.sameUseSince().plus(holdDown))
+                || ((onlySlow() || !justReduced)
+                        && situation.reached(verdict.sameUseSince().plus(holdDown))
                         && TargetComparison.likelyGain(from.verdict(), verdict));
     }
 

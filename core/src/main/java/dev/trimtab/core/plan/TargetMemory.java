@@ -66,7 +66,7 @@ public final class TargetMemory {
             return standing.with(new TargetState.Drained(drain.get().id(), outDuringDrain(target)));
         }
         int after = afterBp(target);
-        if (target.unhealthy() && (gainsLater(target) || loses(target, Why.FAILOVER))) {
+        if (target.unhealthy() && (belowFullShare(target) || loses(target, Why.FAILOVER))) {
             return sameFault(target)
                     ? standing.with(noted(target, (TargetState.Out) standing.state()))
                     : failed(target);
@@ -90,7 +90,7 @@ public final class TargetMemory {
     }
 
     /** Whether it has fewer users than it gets later. A fault then needs a hold-down, even if no users leave. */
-    private boolean gainsLater(Target target) {
+    private boolean belowFullShare(Target target) {
         return afterBp(target) == 0
                 || target.returning()
                 || (situation.pinned(target.region()) && afterBp(target) < target.configuredBp());
@@ -146,8 +146,8 @@ public final class TargetMemory {
     }
 
     /**
-     * Whether a target gains users as a step of its return. Those of a full target neither end a hold-down nor
-     * replace an approval.
+     * Whether a target gains users as a step of its return. Users of a full or partly failing target end no hold-down, and those
+     * of a full one replace no approval.
      */
     private boolean isStep(Target target) {
         if (afterBp(target) <= target.heldBp()) {
@@ -155,7 +155,8 @@ public final class TargetMemory {
         }
         Planner.Proposal moves = accepted.orElseThrow();
         return switch (moves.why()) {
-            case RETURN, RELIEF -> true;
+            case RETURN -> true;
+            case RELIEF -> target.rested();
             case REBALANCE ->
                 target.rested() && (moves.begins() || !target.returns().asksFirst());
             case FIRST, FAILOVER, OPERATOR -> false;

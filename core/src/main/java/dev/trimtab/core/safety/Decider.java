@@ -16,6 +16,7 @@ import dev.trimtab.core.plan.Planner;
 import dev.trimtab.core.plan.Situation;
 import dev.trimtab.core.plan.Why;
 import dev.trimtab.core.safety.Decision.Disposition;
+import dev.trimtab.core.spec.Fact;
 import dev.trimtab.core.spec.FailbackSpec;
 import dev.trimtab.core.spec.NameSpec;
 import java.time.Instant;
@@ -183,8 +184,12 @@ public final class Decider {
                 continue;
             }
             Plan wanted = PlanReasons.explained(situation, moves.plan(), planner.notes());
-            Decision decision =
-                    decided(situation, wanted, moves.why().move(), allowed(moves, wanted), because(wanted), results);
+            String others = held.filter(first -> first.moves().isPresent())
+                    .flatMap(first -> first.decision().heldBy())
+                    .map(by -> " | other moves are held by " + by.rule() + ": " + by.reason())
+                    .orElse("");
+            Decision decision = decided(
+                    situation, wanted, moves.why().move(), allowed(moves, wanted), because(wanted) + others, results);
             Outcome outcome = new Outcome(decision, proposed, situation);
             if (hold.isEmpty()) {
                 return Optional.of(outcome);
@@ -331,10 +336,18 @@ public final class Decider {
         List<CdnId> sources = moves.losing(region);
         List<CdnId> held = heldAmong(sources, moves, region);
         Planner.Refused next = held.equals(sources) ? refused : refused.with(region, held);
-        if (next.equals(refused)) {
+        if (next.equals(refused) && !tooLarge(moves.in(region))) {
             next = refused.with(region, heldAmong(moves.gaining(region), moves, region));
         }
         return next.equals(refused) ? refused.with(region) : next;
+    }
+
+    /** Whether a rule is against the size of the moves. Smaller ones to other targets would only get around it. */
+    private boolean tooLarge(Planner.Proposal moves) {
+        return situation.spec().safetyRules().stream()
+                .filter(rule -> rule.fact() == Fact.SHARE_MOVED)
+                .anyMatch(rule -> input.examine(moves).stream()
+                        .anyMatch(result -> result.holds() && result.rule().equals(rule.id())));
     }
 
     /** The targets whose own moves are held; the last one if the moves are held only together. */

@@ -15,6 +15,7 @@ import dev.trimtab.core.intervention.Intervention;
 import dev.trimtab.core.intervention.Interventions;
 import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.RegionId;
+import dev.trimtab.core.safety.RuleResult;
 import dev.trimtab.core.spec.Fact;
 import dev.trimtab.core.spec.SafetyRuleSpec;
 import dev.trimtab.core.spec.SafetyRuleSpec.Bound;
@@ -60,6 +61,7 @@ class HeldMovesTest {
 
         assertThat(bench.share(DEFAULT, D)).isEqualTo(5_000);
         assertThat(bench.share(EU, D)).isEqualTo(5_000);
+        assertThat(bench.because).contains("other moves are held by few-on-b: share.of b is 33");
     }
 
     @Test
@@ -147,6 +149,26 @@ class HeldMovesTest {
         List.of(A, B, ORIGIN).forEach(cdn -> bench.says(cdn, UNHEALTHY, 1));
 
         assertThat(bench.offered().heldBy().orElseThrow().rule()).isEqualTo("all-targets-red");
+    }
+
+    @Test
+    void a_drain_whose_edge_is_refused_is_held_and_sends_nobody_to_the_origin() {
+        atMost(B, 8_000);
+        bench.round();
+
+        bench.interventions = new Interventions(List.of(drain(A, EU)));
+
+        assertThat(bench.offered().heldBy().map(RuleResult::rule)).contains("few-on-b");
+    }
+
+    @Test
+    void a_failover_does_not_get_around_a_limit_on_its_size_through_the_origin() {
+        bench.round();
+        rule(Fact.SHARE_MOVED, Bound.AT_MOST, 3_000);
+
+        bench.says(A, UNHEALTHY, 1);
+
+        assertThat(bench.offered().heldBy().map(RuleResult::rule)).contains("mine");
     }
 
     /** Publishes these edges with equal weights. */

@@ -152,6 +152,53 @@ class OverlappingEventsTest {
         assertThat(bench.share(B)).isEqualTo(Shares.WHOLE);
     }
 
+    @Test
+    void users_leave_a_standby_that_is_out_itself() {
+        bench.edge(C, 0);
+        List.of(C, ORIGIN).forEach(cdn -> bench.says(cdn, UNHEALTHY, 1));
+        minutes(1);
+        bench.says(C, DEGRADED, 0.03);
+        List.of(A, B).forEach(cdn -> bench.says(cdn, UNHEALTHY, 1));
+        minutes(2);
+        assertThat(bench.share(C)).isEqualTo(Shares.WHOLE);
+
+        bench.says(A, HEALTHY, 0);
+        minutes(90);
+
+        assertThat(bench.share(A)).isEqualTo(Shares.WHOLE);
+    }
+
+    @Test
+    void to_relieve_another_cdn_ends_no_hold_down() {
+        reduceA();
+        bench.says(A, DEGRADED, 0.04);
+        minutes(20);
+        bench.says(B, DEGRADED, 0.17);
+        minutes(1);
+        assertThat(bench.share(A)).isEqualTo(4_500);
+
+        List.of(A, B).forEach(cdn -> bench.says(cdn, HEALTHY, 0));
+        minutes(19);
+
+        assertThat(bench.share(A)).isEqualTo(4_500);
+    }
+
+    @Test
+    void the_shares_of_a_pin_end_with_it_while_a_third_cdn_is_reduced() {
+        bench.edge(C, 100);
+        bench.says(C, HEALTHY, 0);
+        bench.round();
+        bench.says(C, DEGRADED, 0.12);
+        minutes(15);
+        Shares pinned = Shares.inProportion(Map.of(A, 5L, B, 90L, C, 5L));
+        intervene(new Intervention.Pin("p1", bench.steered(), Optional.empty(), pinned, claim()));
+
+        bench.interventions = Interventions.NONE;
+        minutes(1);
+
+        assertThat(bench.share(A)).isGreaterThanOrEqualTo(3_500);
+    }
+
     private void faultThatUsersCannotLeave() {
         bench.says(A, UNHEALTHY, 1);
         minutes(5);
