@@ -4,7 +4,7 @@ package dev.trimtab.core.plan;
 public enum Move {
     /** The first plan of a name, unless it comes from a pin. */
     FIRST,
-    /** Failover: users leave a failing target. */
+    /** Failover: users leave a failing target. Stored plans and the API use this older word. */
     ESCAPE,
     /** Users return to a target that is healthy again. */
     RETURN,
