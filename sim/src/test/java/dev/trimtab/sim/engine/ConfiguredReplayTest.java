@@ -50,7 +50,8 @@ class ConfiguredReplayTest {
                 .contains("keep-alpha", "has no role there");
         assertThat(mapping.settings(settings).unsupportedRules(OUTAGE)).isEmpty();
         assertThat(lowest(run(OUTAGE, settings), "A")).isLessThan(20);
-        assertThat(lowest(run(OUTAGE, mapping.settings(settings)), "A")).isEqualTo(80);
+        // B takes users up to its capacity of 60 %. The move of the others to the origin would break the rule.
+        assertThat(lowest(run(OUTAGE, mapping.settings(settings)), "A")).isEqualTo(40);
     }
 
     @Test
