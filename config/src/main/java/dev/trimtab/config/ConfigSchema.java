@@ -384,7 +384,7 @@ final class ConfigSchema {
                             optional(
                                     "maxDivergence",
                                     TextFormats.duration("10s", "1h"),
-                                    AmountParser.shown(PublishSpec.DEFAULT.divergenceMax()),
+                                    PublishSpec.DEFAULT.divergenceMax().toSeconds() + "s",
                                     "how long the providers of a name may have different plans before an alert is raised"),
                             optional(
                                     "drift",
