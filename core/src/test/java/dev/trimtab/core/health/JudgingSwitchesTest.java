@@ -315,4 +315,15 @@ class JudgingSwitchesTest {
         }
         assertThat(scene.of(A).attribution()).isEqualTo(Attribution.EDGE);
     }
+
+    @Test
+    void a_few_errors_of_the_origin_do_not_explain_an_edge_that_fails_most_requests() {
+        Scene scene = scene(ProbeKind.APPLICATION, ProbeKind.ORIGIN_BEHIND);
+        scene.run(Duration.ofMinutes(40));
+        scene.faults = (v, cdn, kind) -> Fault.of(cdn.equals(A) ? 0.85 : 0.08, FailureClass.STATUS);
+        for (int minute = 0; minute < 30; minute++) {
+            scene.tick();
+            assertThat(scene.state(A)).as("minute %s", minute).isEqualTo(Verdict.State.UNHEALTHY);
+        }
+    }
 }
