@@ -336,18 +336,22 @@ public final class Decider {
         List<CdnId> sources = moves.losing(region);
         List<CdnId> held = heldAmong(sources, moves, region);
         Planner.Refused next = held.equals(sources) ? refused : refused.with(region, held);
-        if (next.equals(refused) && !tooLarge(moves.in(region))) {
+        if (next.equals(refused) && !heldForAnyDestination(moves.in(region))) {
             next = refused.with(region, heldAmong(moves.gaining(region), moves, region));
         }
         return next.equals(refused) ? refused.with(region) : next;
     }
 
-    /** Whether a rule is against the size of the moves. Smaller ones to other targets would only get around it. */
-    private boolean tooLarge(Planner.Proposal moves) {
-        return situation.spec().safetyRules().stream()
+    /**
+     * Whether no other destination is worth planning. The two built-in rules ignore it, and may hold thousands of names at once.
+     * A limit on the size of a move would only be evaded by smaller ones.
+     */
+    private boolean heldForAnyDestination(Planner.Proposal moves) {
+        Set<String> rules = new HashSet<>(List.of(ChangeRules.NAMES_AT_ONCE.name(), ChangeRules.LEVER_LOST.name()));
+        situation.spec().safetyRules().stream()
                 .filter(rule -> rule.fact() == Fact.SHARE_MOVED)
-                .anyMatch(rule -> input.examine(moves).stream()
-                        .anyMatch(result -> result.holds() && result.rule().equals(rule.id())));
+                .forEach(rule -> rules.add(rule.id()));
+        return input.examine(moves).stream().anyMatch(result -> result.holds() && rules.contains(result.rule()));
     }
 
     /** The targets whose own moves are held; the last one if the moves are held only together. */
