@@ -239,7 +239,7 @@ final class Departures {
 
     /** Users of drained targets. A drain needs no quorum, but no users are sent to a target that is known to fail. */
     List<Departure> drains() {
-        // If a rule refuses the edges, the operator should hear that. Users must not bypass all CDNs instead.
+        // If a rule refuses an edge, the drain is held instead of sending users to the origin.
         boolean edgesOnly = targets().anyMatch(to -> to.edge() && refused.refuses(to));
         return each(from -> from.drain()
                 .filter(drain -> !from.lastResort())

@@ -123,8 +123,8 @@ final class GoalMoves {
     }
 
     /**
-     * Whether a target keeps its extra users for another whose return has begun or has a time, so that they move only once. An
-     * origin or a standby keeps nobody.
+     * Whether a target keeps its extra users until they return to another one, so that they move only once. That return must
+     * be running or scheduled. Users on an origin or a standby do not wait for it.
      */
     private boolean awaitsReturn(Target from) {
         return from.in()
@@ -421,7 +421,7 @@ final class GoalMoves {
     boolean complete(RegionId region, CdnId cdn) {
         Target target = situation.target(region, cdn);
         // A target with weight has no goal while others use all of its capacity.
-        // With one answer it may still get the users, until they have reached the target that they should have.
+        // With one answer, a target without users is back only when the region has reached its goal.
         boolean back = target.heldBp() > 0 || target.weight() == 0 || (situation.oneAnswer() && arrived(region));
         return back && target.heldBp() + ROUNDING_BP >= target.shareIn(goal().plan());
     }

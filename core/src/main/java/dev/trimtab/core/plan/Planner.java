@@ -454,7 +454,7 @@ public final class Planner {
         return Proposal.of(situation, why, held, new Plan(held.name(), answers), false);
     }
 
-    /** The same moves, from the split that is still published: it ends only where users move, and the safety rules see that. */
+    /** The same moves, starting from a pin's split shares that are still published. Regions without moves keep these. */
     private Proposal fromPublishedShares(Proposal moves) {
         Plan base = moves.base().orElseThrow();
         Plan plan = moves.plan();

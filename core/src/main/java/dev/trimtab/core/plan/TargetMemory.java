@@ -146,8 +146,8 @@ public final class TargetMemory {
     }
 
     /**
-     * Whether a target gains users as a step of its return. Users of a full or partly failing target end no hold-down, and those
-     * of a full one replace no approval.
+     * Whether a target gains users as a step of its return. A relief or a rebalancing counts only after the hold-down. With
+     * manual failback, a rebalancing also needs an approval.
      */
     private boolean isStep(Target target) {
         if (afterBp(target) <= target.heldBp()) {

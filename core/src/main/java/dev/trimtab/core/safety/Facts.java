@@ -77,7 +77,7 @@ final class Facts {
                 .filter(verdict -> hasUsers(verdict.target().cdn()))
                 .mapToInt(Verdict::reporting)
                 .min()
-                // All users are on a sorry page. The rule's time runs while any target is seen.
+                // All users are on a sorry page. The target with the most reporting networks counts then.
                 .orElseGet(() -> input.situation()
                         .probedVerdicts(region)
                         .mapToInt(Verdict::reporting)
