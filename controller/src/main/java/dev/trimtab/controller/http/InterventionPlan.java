@@ -92,7 +92,8 @@ record InterventionPlan(
                 round.lease().isEmpty() && seen.spec().steered() && seen.spec().automation() == Automation.AUTO;
             case KEEP, HOLD, RECORD_ONLY, AWAIT_APPROVAL -> false;
         };
-        return written && Decider.frozen(seen.spec(), unfrozen.move(), new Interventions(List.of(freeze)));
+        return written
+                && Decider.frozen(seen.spec(), unfrozen.current(), unfrozen.move(), new Interventions(List.of(freeze)));
     }
 
     /** @throws ApiProblem when a safety rule blocks it */

@@ -200,7 +200,7 @@ public final class Reconciler {
     private static boolean automated(NameSpec name, Interventions interventions) {
         return name.steered()
                 && name.automation() != Automation.OBSERVE
-                && !Decider.frozen(name, Move.ESCAPE, interventions);
+                && !Decider.frozen(name, Optional.empty(), Move.ESCAPE, interventions);
     }
 
     /** The input of the safety rules, with what is known of the name itself. */

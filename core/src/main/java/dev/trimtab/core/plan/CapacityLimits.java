@@ -7,6 +7,8 @@ import dev.trimtab.core.name.Shares;
 import dev.trimtab.core.observe.LoadSignals;
 import dev.trimtab.core.spec.CdnKind;
 import dev.trimtab.core.spec.CdnSpec;
+import dev.trimtab.core.spec.Fact;
+import dev.trimtab.core.spec.SafetyRuleSpec;
 import dev.trimtab.core.spec.Spec;
 import dev.trimtab.core.spec.TargetSpec;
 import java.util.ArrayList;
@@ -138,6 +140,35 @@ public final class CapacityLimits {
         List<SortedMap<RegionId, Double>> views = views(situation.spec(), situation.regions());
         views.forEach(users -> cdns.forEach(cdn -> addTotal(cdn, users, misses)));
         views.forEach(users -> cdns.forEach(cdn -> addRegional(cdn, users)));
+    }
+
+    /** With the limits of safety rules, see {@link SafetyRuleSpec#shortens}. */
+    CapacityLimits and(List<SafetyRuleSpec> rules) {
+        if (rules.isEmpty()) {
+            return this;
+        }
+        CapacityLimits more = new CapacityLimits(situation);
+        rules.forEach(more::add);
+        return more;
+    }
+
+    private void add(SafetyRuleSpec rule) {
+        String what = "rule " + rule.id() + " on the share";
+        if (rule.fact() == Fact.ORIGIN_PROJECTED_SHARE) {
+            ofOrigins()
+                    .forEach(
+                            load -> limits.add(new Limit(load.cdn(), what, false, load.cost(), (double) rule.limit())));
+            return;
+        }
+        TreeMap<CdnId, Double> cost = new TreeMap<>();
+        targets(cdn -> rule.cdn().map(cdn.id()::equals).orElse(cdn.kind() == CdnKind.ORIGIN))
+                .forEach(cdn -> cost.put(cdn, 1.0));
+        if (!cost.isEmpty()) {
+            situation
+                    .regions()
+                    .forEach(region -> limits.add(new Limit(
+                            cost.firstKey(), what, false, new TreeMap<>(Map.of(region, cost)), (double) rule.limit())));
+        }
     }
 
     /** Adds the limits of a CDN for all regions together: of its share, and in requests per second. */
@@ -293,7 +324,7 @@ public final class CapacityLimits {
          * not cause a write every minute.
          */
         LASTING,
-        /** With the headroom of the origin: for the first percent of a return or failover, which warms the cache. */
+        /** With the headroom of the origin: for the first percent of a move, which warms the cache. */
         HEADROOM
     }
 

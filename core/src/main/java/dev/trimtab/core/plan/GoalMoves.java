@@ -53,7 +53,7 @@ final class GoalMoves {
 
     private GoalShares goal() {
         if (goal == null) {
-            goal = GoalShares.of(situation, withoutRemoved(Refused.NOTHING));
+            goal = GoalShares.of(situation, withoutRemoved(Refused.NOTHING), any -> false);
         }
         return goal;
     }
@@ -67,14 +67,17 @@ final class GoalMoves {
             return removed(same, without);
         }
         boolean returning = returning();
-        ToIntFunction<Target> most = to -> refused.refuses(to) || returning ? 0 : Math.min(mayGain(to), trustedBp(to));
-        Plan byWeight = goal().from(same, Shares.WHOLE, most, from -> from.usable() && !awaitsReturn(from));
+        ToIntFunction<Target> most = to -> refused.refuses(to) || returning ? 0 : mayGain(to);
+        GoalShares now = situation.allTargets().stream().anyMatch(GoalMoves::staysAway)
+                ? GoalShares.of(situation, same, GoalMoves::staysAway)
+                : goal();
+        Plan byWeight = now.from(same, Shares.WHOLE, most, from -> from.usable() && !awaitsReturn(from));
         noteSignals();
         double part = part(same, byWeight);
         Plan weighted = same.toward(byWeight, part);
         boolean limited = part < 1
                 || !limits.exceeded(weighted).isEmpty()
-                || goal().limited()
+                || now.limited()
                 || !situation.signals().equals(LoadSignals.NONE);
         Predicate<Plan> worthAWrite = plan -> same.shares().keySet().stream()
                 .anyMatch(region -> !small(region, same.in(region), plan.in(region), limited));
@@ -97,7 +100,7 @@ final class GoalMoves {
     }
 
     /**
-     * The largest share that a rebalancing gives a target now. A return has proven only the configured share. So while another
+     * The largest share of a target that has just come back. A return has proven only the configured share. So while another
      * failure would be a relapse, it gets the users of targets that are out in steps, too.
      */
     private int trustedBp(Target to) {
@@ -132,9 +135,15 @@ final class GoalMoves {
                 && situation
                         .probed(from.region())
                         .filter(away -> away.weight() > 0 && !away.ending() && !away.leaving())
-                        .anyMatch(away -> away.returning()
-                                || (away.state().returnsAt().isPresent()
-                                        && !away.returns().asksFirst()));
+                        .anyMatch(away -> away.returns().expected());
+    }
+
+    /** Whether nobody can say when a working target gets its users back. The others share them by weight until then. */
+    private static boolean staysAway(Target target) {
+        return !target.in()
+                && !target.leaving()
+                && target.heldBp() < target.configuredBp()
+                && !target.returns().expected();
     }
 
     /** Targets above their limits give up as many users as they must, as far as others have room for them. */
@@ -200,7 +209,8 @@ final class GoalMoves {
         if (!to.in() || !to.healthy() || signal(to).isPresent()) {
             return 0;
         }
-        return to.weight() > 0 ? Shares.WHOLE : to.spec().warmBp();
+        return Math.min(
+                trustedBp(to), to.weight() > 0 ? Shares.WHOLE : to.spec().warmBp());
     }
 
     /** Why signals keep a target in use from getting more users. */

@@ -28,14 +28,18 @@ import java.util.stream.Collectors;
  * @param enough whether the capacities suffice for everybody
  */
 record GoalShares(Situation situation, Plan plan, boolean limited, boolean enough) {
-    /** @param base the published shares */
-    static GoalShares of(Situation situation, Plan base) {
+    /**
+     * @param base the published shares
+     * @param staysAway targets that keep their shares, although they work
+     */
+    static GoalShares of(Situation situation, Plan base, Predicate<Target> staysAway) {
+        Predicate<Target> away = staysAway.or(GoalShares::returnsLate);
         GoalShares repaired = repaired(situation, base);
         Set<RegionId> sound = situation.regions().stream()
                 .filter(region -> situation
                         .targets(region)
                         .noneMatch(target ->
-                                target.weight() > 0 && (fails(target) || returnsLate(target) || target.drained())))
+                                target.weight() > 0 && (fails(target) || away.test(target) || target.drained())))
                 .collect(Collectors.toSet());
         if (sound.containsAll(situation.regions())) {
             return repaired;
@@ -43,8 +47,8 @@ record GoalShares(Situation situation, Plan plan, boolean limited, boolean enoug
         // The other regions are calculated again. There, every target that is not known to fail has its users back.
         TreeMap<RegionId, Shares> start = new TreeMap<>(base.shares());
         sound.forEach(region -> start.put(region, repaired.plan.in(region)));
-        Situation present = situation.assuming(target -> !fails(target), target -> !returnsLate(target));
-        return of(situation, present, new Plan(base.name(), start), new Refused(sound, Set.of()));
+        Situation present = situation.assuming(target -> !fails(target), away.negate());
+        return of(situation, present, new Plan(base.name(), start), new Refused(sound, Set.of(), List.of()));
     }
 
     /** As if every target worked and none was drained. */

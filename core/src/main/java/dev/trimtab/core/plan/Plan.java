@@ -5,6 +5,7 @@ import dev.trimtab.core.name.ImmutableMaps;
 import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.name.Shares;
 import dev.trimtab.core.name.SteeredName;
+import dev.trimtab.core.spec.NameSpec;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -44,6 +45,13 @@ public record Plan(SteeredName name, SortedMap<RegionId, Shares> shares, SortedM
     public Shares in(RegionId region) {
         Shares own = shares.getOrDefault(region, shares.get(RegionId.DEFAULT));
         return Objects.requireNonNull(own, "the constructor requires region default");
+    }
+
+    /** Whether a CDN has users although it is no longer a target of the name. */
+    public boolean hasRemovedTargets(NameSpec spec) {
+        return shares.values().stream()
+                .flatMap(split -> split.bp().keySet().stream())
+                .anyMatch(cdn -> spec.target(cdn).isEmpty());
     }
 
     /** Identifies the plan for an operator's approval. Depends only on the name and the shares. */

@@ -5,6 +5,7 @@ import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.name.Shares;
 import dev.trimtab.core.spec.Automation;
+import dev.trimtab.core.spec.SafetyRuleSpec;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -48,9 +49,15 @@ public final class Planner {
         this.towardsGoal = new GoalMoves(situation, limits, this::note);
     }
 
-    /** What safety rules hold: regions stay as they are, and targets get no more users and have no {@link Departures}. */
-    public record Refused(Set<RegionId> regions, Set<TargetStates.Key> targets) {
-        public static final Refused NOTHING = new Refused(Set.of(), Set.of());
+    /**
+     * What safety rules hold.
+     *
+     * @param regions that stay as they are
+     * @param targets that get no more users and have no {@link Departures}
+     * @param shortening rules up to whose limits users may leave a target
+     */
+    public record Refused(Set<RegionId> regions, Set<TargetStates.Key> targets, List<SafetyRuleSpec> shortening) {
+        public static final Refused NOTHING = new Refused(Set.of(), Set.of(), List.of());
 
         boolean refuses(Target target) {
             return regions.contains(target.region()) || targets.contains(target.key());
@@ -59,13 +66,17 @@ public final class Planner {
         public Refused with(RegionId region) {
             Set<RegionId> more = new HashSet<>(regions);
             more.add(region);
-            return new Refused(Set.copyOf(more), targets);
+            return new Refused(Set.copyOf(more), targets, shortening);
         }
 
         public Refused with(RegionId region, List<CdnId> cdns) {
             Set<TargetStates.Key> more = new HashSet<>(targets);
             cdns.forEach(cdn -> more.add(new TargetStates.Key(region, cdn)));
-            return new Refused(regions, Set.copyOf(more));
+            return new Refused(regions, Set.copyOf(more), shortening);
+        }
+
+        public Refused beyond(List<SafetyRuleSpec> rules) {
+            return new Refused(regions, targets, rules);
         }
 
         /** Also refuses a full target, in the regions that share this limit. */
@@ -280,7 +291,8 @@ public final class Planner {
     private Optional<Proposal> leave(
             Why why, Refused refused, Function<Departures, List<Departures.Departure>> departures) {
         Plan base = towardsGoal.withoutRemoved(refused);
-        Allocation allocation = new Allocation(situation, limits, base);
+        CapacityLimits room = limits.and(refused.shortening());
+        Allocation allocation = new Allocation(situation, room, base);
         List<Allocation.Users> leaving = new ArrayList<>();
         for (RegionId region : situation.regions()) {
             if (!situation.pinned(region)) {
@@ -302,8 +314,11 @@ public final class Planner {
                         allocation,
                         allocation.moveWithRoom(
                                 leaving, (region, limit) -> towardsGoal.elsewhere(refused, region, limit, recovered)));
-        if (why == Why.FAILOVER && !left.isEmpty() && base.moved(allocation.plan()) < MOVE_MIN_BP) {
-            Optional<Proposal> warming = warming(base, left);
+        if (why != Why.RELIEF
+                && !situation.oneAnswer()
+                && !left.isEmpty()
+                && base.moved(allocation.plan()) < MOVE_MIN_BP) {
+            Optional<Proposal> warming = warming(why, room, base, left);
             if (warming.isPresent()) {
                 return warming;
             }
@@ -350,14 +365,20 @@ public final class Planner {
         return Proposal.of(situation, why, base, plan, false).map(moves -> moves.withEarly(early));
     }
 
-    /** The first percent for a cold cache, from the origin's headroom. Without users it would never warm up for the others. */
-    private Optional<Proposal> warming(Plan base, List<Allocation.Users> waiting) {
+    /**
+     * The first percent for a cold cache. Without users it would never warm up for the others. It may use the origin's
+     * headroom. Users of a dead edge do not wait even for that: the expected load contains misses that the edge no longer sends.
+     */
+    private Optional<Proposal> warming(Why why, CapacityLimits room, Plan base, List<Allocation.Users> waiting) {
         Plan plan = base;
         for (Allocation.Users users : waiting) {
             RegionId region = users.region();
+            Target from = situation.target(region, users.from().orElseThrow());
+            boolean dead = why == Why.FAILOVER && from.edge() && from.unhealthy();
             for (CdnId cold : users.to().stream().flatMap(List::stream).toList()) {
                 if (situation.target(region, cold).cold() && plan.in(region).equals(base.in(region))) {
-                    Allocation more = new Allocation(situation, limits, plan).with(CapacityLimits.Use.HEADROOM);
+                    Allocation more = new Allocation(situation, room, plan)
+                            .with(dead ? CapacityLimits.Use.DIRECT : CapacityLimits.Use.HEADROOM);
                     Allocation.Users few = new Allocation.Users(
                             region, users.from(), CapacityLimits.TRICKLE_BP, List.of(List.of(cold)));
                     if (users.bp() >= few.bp() && more.move(List.of(few)).isEmpty()) {
@@ -370,7 +391,7 @@ public final class Planner {
                 }
             }
         }
-        return Proposal.of(situation, Why.FAILOVER, base, plan, false);
+        return Proposal.of(situation, why, base, plan, false);
     }
 
     /** Moves that a limit shortens go in whole parts. In regions with room for all who leave, all of them go. */

@@ -82,6 +82,15 @@ final class ReturnConditions {
         return windowOpen() && !situation.frozen(Intervention.Freeze.Scope.RETURNS);
     }
 
+    /** Whether a return is under way, or waits only for its hold-down. */
+    boolean expected() {
+        return (target.returning()
+                        ? target.healthy()
+                        : target.state().returnsAt().isPresent() && !asksFirst())
+                && windowOpen()
+                && SignalGate.holds(target).isEmpty();
+    }
+
     /** Whether a return begins only with an operator's approval. It is offered between the steps of others, too. */
     boolean asksFirst() {
         return failback.mode() == FailbackSpec.Mode.MANUAL && target.state() instanceof TargetState.Away;
@@ -200,7 +209,9 @@ final class ReturnConditions {
     private String missing(TargetState.Eased eased) {
         return eased.returnsAt()
                         .map(at -> " until " + holdDownEnd(at))
-                        .orElseGet(() -> ": " + target.verdict().reason())
+                        .orElseGet(() -> target.healthy()
+                                ? " until its probes pass as often as usual"
+                                : ": " + target.verdict().reason())
                 + (over(eased) ? missingSignal() : "");
     }
 

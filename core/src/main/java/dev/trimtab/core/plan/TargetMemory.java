@@ -131,8 +131,12 @@ public final class TargetMemory {
         StateWithRelapses standing = target.standing();
         int after = afterBp(target);
         boolean steps = isStep(target);
-        StateWithRelapses counted =
-                standing.afterFault() ? standing.with(standing.relapses().back(now)) : standing;
+        Instant away = left instanceof TargetState.Out out
+                ? out.since()
+                : left instanceof TargetState.Eased eased ? eased.steppedAt() : now;
+        StateWithRelapses counted = standing.afterFault()
+                ? standing.with(standing.relapses().afterAbsence(away, now).back(now))
+                : standing;
         boolean begun = steps || target.returning() || target.returns().over(left);
         if (begun && !situation.pinned(target.region()) && target.usable() && complete(target)) {
             return counted.with(new TargetState.In());

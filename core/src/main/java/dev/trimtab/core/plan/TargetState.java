@@ -119,7 +119,7 @@ public sealed interface TargetState {
 
     /**
      * How often it failed again after users had returned. Each relapse adds one to the penalty, which halves every 15
-     * minutes.
+     * minutes in which it has users.
      *
      * @param penalty value at time {@code at}
      * @param at when the penalty was last changed
@@ -137,6 +137,11 @@ public sealed interface TargetState {
 
         public Relapses back(Instant now) {
             return new Relapses(penalty, at, now);
+        }
+
+        /** The time without users proves nothing. If it counted, each hold-down would erase the relapse that caused it. */
+        Relapses afterAbsence(Instant since, Instant now) {
+            return penalty == 0 ? this : new Relapses(penaltyAt(since), now, backAt);
         }
 
         /** Whether users returned so recently that another failure is a relapse. */

@@ -19,6 +19,7 @@ import dev.trimtab.core.safety.Decision.Disposition;
 import dev.trimtab.core.spec.Fact;
 import dev.trimtab.core.spec.FailbackSpec;
 import dev.trimtab.core.spec.NameSpec;
+import dev.trimtab.core.spec.SafetyRuleSpec;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -199,7 +200,8 @@ public final class Decider {
             if (moves.base().isEmpty() || refused.regions().containsAll(moves.regions())) {
                 return held;
             }
-            Planner.Refused next = refusing(moves, refused);
+            Planner.Refused shorter = refused.beyond(shortening(moves, results, refused));
+            Planner.Refused next = shorter.equals(refused) ? refusing(moves, refused) : shorter;
             if (next.equals(refused)) {
                 return held;
             }
@@ -318,6 +320,20 @@ public final class Decider {
 
     private boolean holds(Planner.Proposal moves) {
         return hold(input.examine(moves)).isPresent();
+    }
+
+    /** The rules that have held users who leave a fault, but allow a part of them. An operator's move is held as a whole. */
+    private List<SafetyRuleSpec> shortening(Planner.Proposal moves, List<RuleResult> results, Planner.Refused refused) {
+        if (moves.why().move() != Move.ESCAPE || situation.oneAnswer()) {
+            return List.of();
+        }
+        return situation.spec().safetyRules().stream()
+                .filter(SafetyRuleSpec::shortens)
+                .filter(rule -> refused.shortening().contains(rule)
+                        || results.stream()
+                                .anyMatch(result ->
+                                        result.holds() && result.rule().equals(rule.id())))
+                .toList();
     }
 
     /** What to leave out when a rule holds the moves. If it holds no region alone, one of them waits for the next write. */
@@ -473,7 +489,7 @@ public final class Decider {
     private Disposition allowed(Planner.Proposal moves, Plan wanted) {
         NameSpec name = situation.name();
         Move move = moves.why().move();
-        if (input.fence().isEmpty() || frozen(name, move, situation.interventions())) {
+        if (input.fence().isEmpty() || frozen(name, situation.current(), move, situation.interventions())) {
             return Disposition.STAND_BY;
         }
         if (!name.steered()) {
@@ -495,15 +511,21 @@ public final class Decider {
 
     /**
      * Whether a freeze blocks a move. Only a release blocks an operator's own drain or pin. A freeze of returns does not
-     * block a failover.
+     * block a failover. Nor does it keep users on a CDN that is no longer a target: nobody would notice its failure.
      */
-    public static boolean frozen(NameSpec name, Move move, Interventions interventions) {
+    public static boolean frozen(NameSpec name, Optional<Plan> published, Move move, Interventions interventions) {
         Predicate<Scope> frozen =
                 scope -> interventions.freezeOf(name.name(), scope).isPresent();
         return switch (move) {
             case OPERATOR -> interventions.releaseOf(name.name()).isPresent();
             case FIRST, ESCAPE -> frozen.test(Scope.EVERYTHING);
-            case RETURN, REBALANCE -> frozen.test(Scope.EVERYTHING) || frozen.test(Scope.RETURNS);
+            case RETURN -> frozen.test(Scope.EVERYTHING) || frozen.test(Scope.RETURNS);
+            case REBALANCE ->
+                frozen.test(Scope.EVERYTHING)
+                        || (frozen.test(Scope.RETURNS)
+                                && published
+                                        .filter(plan -> plan.hasRemovedTargets(name))
+                                        .isEmpty());
         };
     }
 }

@@ -160,10 +160,7 @@ public final class SafetyReview {
 
         /** Whether users leave a CDN that is no longer a target. No provider can be given a plan that contains it. */
         boolean removesTargets() {
-            return current.filter(plan -> plan.shares().values().stream()
-                            .flatMap(shares -> shares.bp().keySet().stream())
-                            .anyMatch(cdn -> name().target(cdn).isEmpty()))
-                    .isPresent();
+            return current.filter(plan -> plan.hasRemovedTargets(name())).isPresent();
         }
 
         /** Share that moves between CDNs in a region, in basis points. */

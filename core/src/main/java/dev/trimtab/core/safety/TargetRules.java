@@ -71,13 +71,13 @@ public final class TargetRules {
     /**
      * No plan may raise the load of an origin above its capacity minus headroom. The load is the origin's own share plus
      * the cache misses of all CDNs, if the name has no other origin. An origin that is above the limit already may stay
-     * there. Misses are ignored where no smaller change is possible: in the first plan, and in a failover at a provider
-     * that holds one answer at a time.
+     * there. Misses are ignored where no smaller change is possible: in the first plan, and in a failover of one percent
+     * or at a provider that holds one answer at a time.
      */
     static final SafetyRule ORIGIN_LOAD = new SafetyRule(
             "origin-load",
             "a plan that raises the load of an origin above its capacity minus headroom. The load is its own share"
-                    + " plus the cache misses of every CDN. Misses are ignored in a first plan, and in a failover at a"
+                    + " plus the cache misses of every CDN. Misses are ignored in a first plan, and in a failover of 1 % or at a"
                     + " provider that holds one answer at a time",
             "a smaller step, warmer caches, or a higher `capacity.maxShare`",
             TargetRules::originLoad);
@@ -273,11 +273,10 @@ public final class TargetRules {
                                 + " in requests per second is not checked, the demand is unknown");
     }
 
-    /** Whether a step of a return, or of a failover to edges, is so small that it may use the headroom. */
+    /** Whether a step of a return, or a move to edges, is so small that it may use the headroom. */
     private static boolean trickle(SafetyReview.Input input) {
-        boolean toEdges =
-                input.move() == Move.ESCAPE && input.targets(CdnKind.ORIGIN).noneMatch(input::gains);
-        return (input.move() == Move.RETURN || toEdges)
+        return (input.move() == Move.RETURN || input.targets(CdnKind.ORIGIN).noneMatch(input::gains))
+                && input.current().isPresent()
                 && input.wanted().shares().keySet().stream()
                         .allMatch(region -> input.moved(region) <= CapacityLimits.TRICKLE_BP);
     }
@@ -286,7 +285,7 @@ public final class TargetRules {
     private static boolean missesIgnored(SafetyReview.Input input) {
         boolean first = input.move() == Move.FIRST
                 || (input.move() == Move.OPERATOR && input.current().isEmpty());
-        return first || (input.situation().oneAnswer() && input.move() == Move.ESCAPE);
+        return first || (input.move() == Move.ESCAPE && (input.situation().oneAnswer() || trickle(input)));
     }
 
     private static String percent(double bp) {

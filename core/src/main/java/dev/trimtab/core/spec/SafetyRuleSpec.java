@@ -40,6 +40,14 @@ public record SafetyRuleSpec(String id, Fact fact, Optional<CdnId> cdn, Bound bo
         }
     }
 
+    /**
+     * Whether users leave a failing target up to the limit, if not all of them may. Not so for requests per second: their signal
+     * lags behind DNS, so one part after the other would pass.
+     */
+    public boolean shortens() {
+        return bound == Bound.AT_MOST && fact.changesInSteps() && !fact.needsSignal();
+    }
+
     /** The fact with its CDN, such as {@code share.of cloudflare}. */
     public String subject() {
         return fact.word() + cdn.map(id -> " " + id).orElse("");

@@ -171,6 +171,47 @@ class HeldMovesTest {
         assertThat(bench.offered().heldBy().map(RuleResult::rule)).contains("mine");
     }
 
+    @Test
+    void a_failover_fills_a_cdn_and_the_origin_up_to_their_rules_and_the_rest_is_held() {
+        atMost(B, 8_000);
+        rule(Fact.ORIGIN_SHARE, Bound.AT_MOST, 1_000);
+        bench.round();
+
+        bench.says(A, UNHEALTHY, 1);
+        bench.after(Duration.ofMinutes(10));
+
+        for (RegionId region : List.of(DEFAULT, EU)) {
+            assertThat(bench.share(region, B)).isEqualTo(8_000);
+            assertThat(bench.share(region, ORIGIN)).isEqualTo(1_000);
+        }
+        assertThat(bench.moves).containsExactly(Move.FIRST, Move.ESCAPE);
+        assertThat(bench.offered().heldBy().map(RuleResult::rule)).contains("few-on-b");
+    }
+
+    @Test
+    void a_failover_fills_the_origin_up_to_a_rule_on_its_load() {
+        bench.hits.putAll(Map.of(A, 1.0, B, 1.0));
+        rule(Fact.ORIGIN_PROJECTED_SHARE, Bound.AT_MOST, 1_000);
+        bench.round();
+
+        List.of(A, B).forEach(cdn -> bench.says(cdn, UNHEALTHY, 1));
+        bench.after(MINUTE);
+
+        assertThat(bench.share(EU, ORIGIN)).isBetween(990, 1_000);
+    }
+
+    @Test
+    void a_drain_passes_two_refused_targets_in_one_write() {
+        edges(A, B, C, D);
+        atMost(B, 2_500);
+        atMost(C, 2_500);
+
+        bench.interventions = new Interventions(List.of(drain(A, EU)));
+        bench.round();
+
+        assertThat(bench.share(EU, D)).isEqualTo(5_000);
+    }
+
     /** Publishes these edges with equal weights. */
     private void edges(CdnId... all) {
         for (CdnId cdn : all) {

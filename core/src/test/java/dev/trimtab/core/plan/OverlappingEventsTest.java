@@ -43,6 +43,34 @@ class OverlappingEventsTest {
     }
 
     @Test
+    void new_weights_apply_while_a_third_cdn_is_reduced() {
+        bench.edge(B, 15);
+        bench.edge(C, 15);
+        bench.says(C, HEALTHY, 0);
+        reduceA();
+
+        bench.weights.put(B, 10);
+        minutes(1);
+
+        assertThat(List.of(A, B, C)).map(bench::share).containsExactly(3_500, 2_600, 3_900);
+    }
+
+    @Test
+    void each_quick_relapse_doubles_the_hold_down() {
+        bench.round();
+        for (int holdDown : List.of(20, 40, 80)) {
+            bench.says(A, UNHEALTHY, 1);
+            minutes(1);
+            bench.says(A, HEALTHY, 0);
+
+            minutes(holdDown - 1);
+            assertThat(bench.share(A)).isZero();
+            minutes(2);
+            assertThat(bench.share(A)).isEqualTo(100);
+        }
+    }
+
+    @Test
     void new_weights_apply_while_a_standby_is_out() {
         bench.edge(C, 0);
         bench.says(C, UNHEALTHY, 1);
