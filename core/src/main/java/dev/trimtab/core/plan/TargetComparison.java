@@ -154,6 +154,9 @@ public final class TargetComparison {
         if (!halfAsOften(left.fresh(), taken.fresh()) && left.latencyFactor() <= LATENCY_LIMIT) {
             return false;
         }
+        if (left.latencyFactor() <= LATENCY_LIMIT && mayShareFault(from, to)) {
+            return false;
+        }
         double long80 = lowerBound(left.trimmed(), taken.halfHour(), GAIN_80);
         boolean over = left.fresh().probes() > 0
                 && (left.fresh().ratio() < GAIN_MIN
@@ -166,6 +169,16 @@ public final class TargetComparison {
             return true;
         }
         return left.latencyFactor() > LATENCY_LIMIT && muchFaster(left, taken) && !failsMore(taken, left);
+    }
+
+    /**
+     * Whether both fail partly, and chance explains the difference over the same period. The fresh probes cannot tell: they start
+     * again after each run of failures, so the target that had the last one looks clean.
+     */
+    private static boolean mayShareFault(Verdict from, Verdict to) {
+        return to.state() == Verdict.State.DEGRADED
+                && to.evidence().window().ratio() >= GAIN_MIN
+                && lowerBound(from.evidence().window(), to.evidence().window(), GAIN_999) <= 0;
     }
 
     /** A slow answer is better than an error. A new fault shows in the present probes first, a small one in the longer period. */

@@ -1,0 +1,47 @@
+package dev.trimtab.decisions;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.trimtab.decisions.cases.CaseText;
+import dev.trimtab.decisions.rules.Judge;
+import java.util.Map;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Cases whose right result no general rule checks. */
+class ExpectedSharesTest {
+    @ParameterizedTest
+    @CsvSource({"140, drain d a * until 2h", "145, fail a 100% *"})
+    void users_reach_a_cold_cdn_although_the_origin_is_at_its_limit(int demand, String event) {
+        assertThat(lastShares("""
+                edge a weight=100 warm=90%% cold=20%%
+                edge b warm=90%% cold=20%%
+                origin o capacity=15%%
+                1m demand %d%%
+                5m %s
+                end 45m
+                """.formatted(demand, event))).isEqualTo(Map.of("b", 10_000));
+    }
+
+    /** With these seeds, one CDN looks clean just after a run of failures. */
+    @ParameterizedTest
+    @ValueSource(ints = {3, 5, 9})
+    void a_partial_fault_of_both_cdns_is_no_reason_to_reduce_one(int seed) {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50
+                1m fail a 35%% *
+                1m fail b 35%% *
+                seed %d
+                end 20m
+                """.formatted(seed))).isEqualTo(Map.of("a", 5_000, "b", 5_000));
+    }
+
+    private static Map<String, Integer> lastShares(String text) {
+        return Judge.run(CaseText.read("region default 100%\n" + text))
+                .shares()
+                .getLast()
+                .bp();
+    }
+}
