@@ -138,7 +138,7 @@ final class GoalMoves {
                         .anyMatch(away -> away.returns().expected());
     }
 
-    /** Whether nobody can say when a working target gets its users back. The others share them by weight until then. */
+    /** Whether a working target is below its share and has no scheduled return. The others divide its users by weight. */
     private static boolean staysAway(Target target) {
         return !target.in()
                 && !target.leaving()

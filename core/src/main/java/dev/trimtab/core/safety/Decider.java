@@ -322,7 +322,7 @@ public final class Decider {
         return hold(input.examine(moves)).isPresent();
     }
 
-    /** The rules that have held users who leave a fault, but allow a part of them. An operator's move is held as a whole. */
+    /** The rules that hold a failover, but may allow a smaller one. An operator's move is held as a whole. */
     private List<SafetyRuleSpec> shortening(Planner.Proposal moves, List<RuleResult> results, Planner.Refused refused) {
         if (moves.why().move() != Move.ESCAPE || situation.oneAnswer()) {
             return List.of();
@@ -511,7 +511,7 @@ public final class Decider {
 
     /**
      * Whether a freeze blocks a move. Only a release blocks an operator's own drain or pin. A freeze of returns does not
-     * block a failover. Nor does it keep users on a CDN that is no longer a target: nobody would notice its failure.
+     * block a failover. It also lets users leave a removed CDN, because agents no longer probe that CDN.
      */
     public static boolean frozen(NameSpec name, Optional<Plan> published, Move move, Interventions interventions) {
         Predicate<Scope> frozen =

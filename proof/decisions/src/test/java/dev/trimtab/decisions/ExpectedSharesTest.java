@@ -24,7 +24,7 @@ class ExpectedSharesTest {
                 """.formatted(demand, event))).isEqualTo(Map.of("b", 10_000));
     }
 
-    /** With these seeds, one CDN looks clean just after a run of failures. */
+    /** With these seeds, one CDN looks clean just after a run of failures. Many other seeds still move users. */
     @ParameterizedTest
     @ValueSource(ints = {3, 5, 9})
     void a_partial_fault_of_both_cdns_is_no_reason_to_reduce_one(int seed) {
