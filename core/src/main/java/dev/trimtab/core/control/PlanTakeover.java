@@ -17,6 +17,7 @@ import dev.trimtab.core.records.RecordSet;
 import dev.trimtab.core.records.Snapshot;
 import dev.trimtab.core.spec.Automation;
 import dev.trimtab.core.spec.CdnKind;
+import dev.trimtab.core.spec.CdnSpec;
 import dev.trimtab.core.spec.NameSpec;
 import dev.trimtab.core.spec.TargetSpec;
 import dev.trimtab.core.sync.ProviderRecords;
@@ -197,7 +198,10 @@ final class PlanTakeover {
             boolean wanted = losers.stream().anyMatch(this::mustLeave)
                     && losers.stream()
                             .allMatch(one -> mustLeave(one) || gainedBp(one) > -WHOLE_STEP_BP || makesRoom(one));
+            boolean commandEnded =
+                    accepted.move() == Move.OPERATOR && !operators().changeSharesOf(served.name());
             return (urgent && !wanted)
+                    || commandEnded
                     || losers.stream().anyMatch(this::recovered)
                     || verdicts().anyMatch(one -> gainedBp(one) > 0 && worsened(one));
         }
@@ -239,7 +243,7 @@ final class PlanTakeover {
         }
 
         /**
-         * Whether a target gives up users for the sake of others: it takes those of another region, or it works and the only
+         * Whether a target gives up users for the sake of others: it has a limit and takes those of another region, or it works and the only
          * waiting plan is a failover.
          */
         private boolean makesRoom(Verdict verdict) {
@@ -247,8 +251,12 @@ final class PlanTakeover {
                     && accepted.at().equals(waitingSince)
                     && verdict.state().usable()
                     && !(states.of(verdict.region(), verdict.target().cdn()).state() instanceof TargetState.Eased);
+            CdnSpec cdn = input.spec().cdn(verdict.target().cdn());
+            boolean limited = cdn.usableShareBp() < Shares.WHOLE || cdn.rates().declared();
             return inFailover
-                    || verdicts().anyMatch(other -> other.target().equals(verdict.target()) && gainedBp(other) > 0);
+                    || (limited
+                            && verdicts()
+                                    .anyMatch(other -> other.target().equals(verdict.target()) && gainedBp(other) > 0));
         }
 
         private boolean pinned(RegionId region) {
