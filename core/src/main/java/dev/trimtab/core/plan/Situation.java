@@ -310,7 +310,7 @@ public record Situation(
         return interventions.pinOf(name.name(), region);
     }
 
-    boolean pinned(RegionId region) {
+    public boolean pinned(RegionId region) {
         return pin(region).isPresent();
     }
 

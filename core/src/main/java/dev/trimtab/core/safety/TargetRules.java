@@ -273,9 +273,12 @@ public final class TargetRules {
                                 + " in requests per second is not checked, the demand is unknown");
     }
 
-    /** Whether a step of a return, or a move to edges, is so small that it may use the headroom. */
+    /** Whether a step of a return, or a failover or drain to edges, is so small that it may use the headroom. */
     private static boolean trickle(SafetyReview.Input input) {
-        return (input.move() == Move.RETURN || input.targets(CdnKind.ORIGIN).noneMatch(input::gains))
+        boolean drain =
+                input.move() == Move.OPERATOR && input.changedRegions().stream().noneMatch(input.situation()::pinned);
+        boolean toEdges = input.targets(CdnKind.ORIGIN).noneMatch(input::gains);
+        return (input.move() == Move.RETURN || (toEdges && (drain || input.move() == Move.ESCAPE)))
                 && input.current().isPresent()
                 && input.wanted().shares().keySet().stream()
                         .allMatch(region -> input.moved(region) <= CapacityLimits.TRICKLE_BP);
@@ -285,7 +288,15 @@ public final class TargetRules {
     private static boolean missesIgnored(SafetyReview.Input input) {
         boolean first = input.move() == Move.FIRST
                 || (input.move() == Move.OPERATOR && input.current().isEmpty());
-        return first || (input.move() == Move.ESCAPE && (input.situation().oneAnswer() || trickle(input)));
+        return first
+                || (input.move() == Move.ESCAPE
+                        && (input.situation().oneAnswer() || (trickle(input) && leavesDeadEdge(input))));
+    }
+
+    private static boolean leavesDeadEdge(SafetyReview.Input input) {
+        return input.targets(CdnKind.EDGE)
+                .flatMap(cdn -> input.regionsLeaving(cdn).flatMap(region -> input.verdict(region, cdn).stream()))
+                .anyMatch(verdict -> verdict.state() == Verdict.State.UNHEALTHY);
     }
 
     private static String percent(double bp) {
