@@ -68,16 +68,16 @@ final class GoalMoves {
         }
         boolean returning = returning();
         ToIntFunction<Target> most = to -> refused.refuses(to) || returning ? 0 : mayGain(to);
-        GoalShares now = situation.allTargets().stream().anyMatch(GoalMoves::staysAway)
+        GoalShares reachable = situation.allTargets().stream().anyMatch(GoalMoves::staysAway)
                 ? GoalShares.of(situation, same, GoalMoves::staysAway)
                 : goal();
-        Plan byWeight = now.from(same, Shares.WHOLE, most, from -> from.usable() && !awaitsReturn(from));
+        Plan byWeight = reachable.from(same, Shares.WHOLE, most, from -> from.usable() && !awaitsReturn(from));
         noteSignals();
         double part = part(same, byWeight);
         Plan weighted = same.toward(byWeight, part);
         boolean limited = part < 1
                 || !limits.exceeded(weighted).isEmpty()
-                || now.limited()
+                || reachable.limited()
                 || !situation.signals().equals(LoadSignals.NONE);
         Predicate<Plan> worthAWrite = plan -> same.shares().keySet().stream()
                 .anyMatch(region -> !small(region, same.in(region), plan.in(region), limited));

@@ -186,7 +186,8 @@ record GoalShares(Situation situation, Plan plan, boolean limited, boolean enoug
     }
 
     /**
-     * Moves users towards the goal, as far as targets may gain them. Those on an origin or a standby go first.
+     * Moves users towards the goal, as far as targets may gain them. Those on an edge above its capacity go first, or
+     * else those on an origin or a standby.
      *
      * @param part how many users of a region may move at most
      * @param most the largest share that a target may get; 0 when it may gain nothing
@@ -194,7 +195,13 @@ record GoalShares(Situation situation, Plan plan, boolean limited, boolean enoug
      */
     Plan from(Plan base, int part, ToIntFunction<Target> most, Predicate<Target> leave) {
         TreeMap<RegionId, Shares> shares = new TreeMap<>();
+        List<CapacityLimits.Limit> exceeded = situation.limits().exceeded(base);
         base.shares().forEach((region, held) -> {
+            List<CdnId> full = exceeded.stream()
+                    .filter(limit -> !limit.origin() && limit.regions().contains(region))
+                    .map(CapacityLimits.Limit::cdn)
+                    .filter(cdn -> held.of(cdn) > plan.in(region).of(cdn))
+                    .toList();
             TreeMap<CdnId, Long> gains = new TreeMap<>();
             TreeMap<CdnId, Long> first = new TreeMap<>();
             TreeMap<CdnId, Long> others = new TreeMap<>();
@@ -203,7 +210,8 @@ record GoalShares(Situation situation, Plan plan, boolean limited, boolean enoug
                 int wanted = target.shareIn(plan);
                 gains.put(cdn, Math.max(0L, Math.min(wanted, most.applyAsInt(target)) - held.of(cdn)));
                 if (held.of(cdn) > wanted && leave.test(target)) {
-                    (target.weight() == 0 ? first : others).put(cdn, (long) held.of(cdn) - wanted);
+                    boolean goesFirst = full.isEmpty() ? target.weight() == 0 : full.contains(cdn);
+                    (goesFirst ? first : others).put(cdn, (long) held.of(cdn) - wanted);
                 }
             });
             int moved = Math.min(part, Math.min(sum(gains), sum(first) + sum(others)));

@@ -1,5 +1,6 @@
 package dev.trimtab.core.plan;
 
+import dev.trimtab.core.health.CheckHealth;
 import dev.trimtab.core.health.Evidence;
 import dev.trimtab.core.health.Verdict;
 import dev.trimtab.core.intervention.Intervention;
@@ -56,6 +57,7 @@ final class ReturnConditions {
         return (target.returning() ? works() : over(target.state()) && !slow())
                 && (stepDue() || asksFirst())
                 && !othersBeginSoon()
+                && !standbyFills()
                 && windowOpen()
                 && !target.ending()
                 && !situation.pinned(target.region())
@@ -75,6 +77,16 @@ final class ReturnConditions {
                 .filter(other -> !other.equals(target.region()))
                 .flatMap(other -> situation.target(other, target.cdn()).state().returnsAt().stream())
                 .anyMatch(at -> !situation.reached(at) && !at.isAfter(latest));
+    }
+
+    /** Whether a standby is getting users of a partly failing CDN in steps. A return would take them away between the steps. */
+    private boolean standbyFills() {
+        return situation.probed(target.region()).anyMatch(Target::standsIn)
+                && situation
+                        .probed(target.region())
+                        .anyMatch(other -> other.is(Verdict.State.DEGRADED)
+                                && other.state() instanceof TargetState.Eased last
+                                && situation.justStepped(last.steppedAt()));
     }
 
     /** Whether the window for returns is open, and no freeze holds them. */
@@ -149,6 +161,11 @@ final class ReturnConditions {
                         && TargetComparison.likelyGain(from.verdict(), verdict));
     }
 
+    /** Whether a quorum holds the CDN DEGRADED, and certainly more requests fail than normal. */
+    boolean failsPartly() {
+        return target.is(Verdict.State.DEGRADED) && fails(CheckHealth.ALPHA);
+    }
+
     /** Whether the CDN is slow, but no more requests fail than normal. */
     boolean onlySlow() {
         return target.verdict().slowOnly() && !fails(CLEAN_ALPHA);
@@ -202,7 +219,7 @@ final class ReturnConditions {
                         " and waits because it is slow: %.1f times its usual latency, limit %.1f",
                         target.verdict().evidence().latencyFactor(),
                         TargetComparison.LATENCY_LIMIT)
-                : stepDue() ? "" : " and waits for the next step";
+                : stepDue() && !standbyFills() ? "" : " and waits for the next step";
         return " has completed its hold-down" + missing + missingSignal();
     }
 

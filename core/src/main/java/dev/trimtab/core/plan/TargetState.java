@@ -31,6 +31,14 @@ public sealed interface TargetState {
 
         Optional<Instant> cleanSince();
 
+        /** When users left it. */
+        default Instant leftAt() {
+            return switch (this) {
+                case Out out -> out.since();
+                case Eased eased -> eased.steppedAt();
+            };
+        }
+
         @Override
         default Optional<Instant> returnsAt() {
             return cleanSince().map(clean -> clean.plus(holdDown()));
