@@ -33,6 +33,9 @@ final class FailureStats {
     /** The same for a change at any minute of the half hour: smaller, because every minute is tried. */
     private static final double ENDED_PROBABILITY = 0.00001;
 
+    /** Probability of counting short runs of failures although there is no brownout. Large, because few probes follow an outage. */
+    private static final double BROWNOUT_ALPHA = 0.05;
+
     /** Standard errors. */
     private static final double CERTAIN = 3;
 
@@ -256,7 +259,7 @@ final class FailureStats {
                 present.counts(),
                 window.counts(),
                 // During a brownout, short runs of failures are part of it. Without them it would seem to be over.
-                (halfHourExceeds(Evidence.CLEAN_FLOOR, lasting) ? freshWithRuns : fresh).counts(),
+                (lasting.exceeds(Evidence.CLEAN_FLOOR, BROWNOUT_ALPHA) ? freshWithRuns : fresh).counts(),
                 halfHour.counts(),
                 lasting,
                 baseline,

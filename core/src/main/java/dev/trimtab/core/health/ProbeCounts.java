@@ -74,6 +74,21 @@ public record ProbeCounts(int probes, int failed) {
         return failed >= probes ? 1 : 1 - new ProbeCounts(probes, failed + 1).tail(p);
     }
 
+    /**
+     * By how many standard errors these probes fail more often than the others; 0 if they do not. This is the root of the G
+     * statistic, which also suits ratios of 0 and 1, where the usual estimate of the error is 0.
+     */
+    public double standardErrorsAbove(ProbeCounts other) {
+        double g = 2 * (logLikelihood() + other.logLikelihood() - plus(other).logLikelihood());
+        return ratio() > other.ratio() && g > 0 ? Math.sqrt(g) : 0;
+    }
+
+    private double logLikelihood() {
+        return failed == 0 || failed == probes
+                ? 0
+                : failed * Math.log(ratio()) + (probes - failed) * Math.log1p(-ratio());
+    }
+
     @Override
     public String toString() {
         return failed + " of " + probes;

@@ -123,6 +123,16 @@ public record Verdict(
                 && reason.equals(other.reason);
     }
 
+    /** When the present outage began. {@link #since} may be much earlier: a few errors of the origin are ORIGIN_FAULT, too. */
+    public Instant downSince() {
+        return votes.stream()
+                .filter(vote -> vote.state() == HealthState.UNHEALTHY)
+                .map(Vote::since)
+                .min(Instant::compareTo)
+                .filter(since::isBefore)
+                .orElse(since);
+    }
+
     /** Whether it is DEGRADED because it is slow. */
     public boolean slowOnly() {
         return state == State.DEGRADED

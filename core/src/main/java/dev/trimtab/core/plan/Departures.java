@@ -122,7 +122,8 @@ final class Departures {
                 ? pageDue && sorryPageDue(other, failing)
                 : (pageDue && mostlyWorks(other))
                         || (situation.reached(mayReturnFrom(other))
-                                && TargetComparison.clearlyBetter(failing, other.verdict()));
+                                && TargetComparison.clearlyBetter(failing, other.verdict())
+                                && !mayCauseFault(other, failing));
         Predicate<Target> unproven = other -> awaitsProbe(failing, other);
         Optional<Target> awaited = awaitedEdge(ranked(unproven.or(better)), unproven);
         List<List<CdnId>> to = ranked(unproven.negate().and(better).and(other -> other.edge() || awaited.isEmpty()));
@@ -138,6 +139,22 @@ final class Departures {
                         .or(() -> excluded(failing)
                                 .map(other -> keeps + ": " + other + " works, but is drained or excluded"))
                         .or(() -> Optional.of(keeps + ": no other target is clearly better")));
+    }
+
+    /**
+     * Errors at a second edge point to the origin. It gets users before that edge only if the edge is no longer healthy, and
+     * the origin certainly works.
+     */
+    private boolean mayCauseFault(Target origin, Verdict failing) {
+        if (origin.edge()) {
+            return false;
+        }
+        boolean works = (origin.healthy() || origin.verdict().slowOnly())
+                && TargetComparison.beyondChance(failing, origin.verdict());
+        return targets()
+                .filter(other -> other.edge() && other.in() && other.usable())
+                .filter(other -> TargetComparison.undecided(failing, other.verdict()))
+                .anyMatch(other -> other.healthy() || !works);
     }
 
     /** A target that would serve the users better, but may not take any. */
@@ -219,7 +236,7 @@ final class Departures {
     private boolean sorryPageDue(Target page, Verdict failing) {
         return page.sorryPage()
                 && failsNearlyAlways(failing)
-                && situation.reached(failing.since().plus(page.spec().sorryAfter()));
+                && situation.reached(failing.downSince().plus(page.spec().sorryAfter()));
     }
 
     /** A target may be UNHEALTHY while it still answers many requests. */

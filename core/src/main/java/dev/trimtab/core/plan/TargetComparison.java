@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Decides whether moving users from one target to another helps. A failover needs a target that is clearly better over
@@ -44,6 +45,12 @@ public final class TargetComparison {
     /** One-sided 99 %: random differences between two CDNs with the same faulty origin must not move users. */
     private static final double CLEARLY = 2.33;
 
+    /** Standard errors between two targets that both fail. So many, because they are compared again after every report. */
+    private static final double BEYOND_CHANCE = 4.5;
+
+    /** Probability of taking random errors of the other target for a fault. */
+    private static final double FAILS_TOO_ALPHA = 0.05;
+
     /** One-sided 80 %, for 30 minutes of probes. */
     private static final double GAIN_80 = 0.8416;
 
@@ -72,6 +79,11 @@ public final class TargetComparison {
     /** Whether {@code to} looks clearly better but is not proven to work yet. The next probes decide. */
     static boolean unproven(Verdict from, Verdict to) {
         return !to.proof().covers(from.target().cdn()) && looksBetter(from, to);
+    }
+
+    /** Whether {@code to} does not look better, because some of its probes have just failed. */
+    static boolean undecided(Verdict from, Verdict to) {
+        return to.evidence().present().failed() > 0 && !looksBetter(from, to);
     }
 
     /**
@@ -116,11 +128,9 @@ public final class TargetComparison {
         }
         double pooled = (double) (left.failed() + taken.failed()) / (left.probes() + taken.probes());
         double error = randomError(left, pooled, taken, pooled);
-        if (!halfAsOften(left, taken)) {
+        boolean unresolved = from.attribution() == Attribution.TARGET_DNS;
+        if (!halfAsOften(left, taken) || (!unresolved && mayShareFault(from, to))) {
             return false;
-        }
-        if (to.state() == Verdict.State.DEGRADED && !certainlyBetter(from, to)) {
-            return gains(from, to);
         }
         // All probes fail here and none there. That is clear, even with few probes from a single network.
         if (left.failed() == left.probes() && taken.failed() == 0) {
@@ -128,57 +138,62 @@ public final class TargetComparison {
         }
         // Without failures in the last probes, the longer period decides. A vantage with a cached address does not
         // notice a deleted DNS name, so the verdict counts for that.
-        boolean fails = left.failed() > 0 || from.attribution() == Attribution.TARGET_DNS;
+        boolean fails = left.failed() > 0 || unresolved;
         boolean now = fails && left.ratio() - taken.ratio() >= CLEARLY * error;
         return now || gains(from, to);
     }
 
     /**
-     * Whether a target that fails partly is better all the same. Of two that fail equally, one is worse by chance from time to
-     * time.
+     * Whether the other target fails too, and chance may explain the difference. Of two that fail equally, one looks much worse
+     * from time to time. So every comparison of failures asks this first.
      */
-    private static boolean certainlyBetter(Verdict from, Verdict to) {
-        ProbeCounts left = from.evidence().present();
-        ProbeCounts taken = to.evidence().present();
-        boolean dead = from.evidence().last().failed() == from.evidence().last().probes();
-        return halfAsOften(left, taken)
-                && (dead
-                        || left.ratio() - taken.ratio()
-                                >= GAIN_999 * randomError(left, left.ratio(), taken, taken.ratio()));
+    private static boolean mayShareFault(Verdict from, Verdict to) {
+        Evidence taken = to.evidence();
+        boolean failsToo = Stream.of(taken.present(), taken.window())
+                .anyMatch(probes -> probes.ratio() >= GAIN_MIN && probes.exceeds(taken.cleanLimit(), FAILS_TOO_ALPHA));
+        return failsToo && !beyondChance(from, to);
+    }
+
+    /**
+     * Whether {@code from} is dead, or fails so much more often that chance cannot explain it. A sudden fault shows in the last
+     * probes first, a small one only in the longer periods.
+     */
+    static boolean beyondChance(Verdict from, Verdict to) {
+        Evidence left = from.evidence();
+        Evidence taken = to.evidence();
+        // An outage that is over does not count against a target.
+        boolean recovered = to.state() == Verdict.State.HEALTHY
+                && taken.fresh().probes() < taken.present().probes();
+        return left.present().ratio() == 1
+                || farAbove(left.last(), recovered ? taken.fresh() : taken.present())
+                || farAbove(left.present(), taken.present())
+                || farAbove(left.window(), taken.window())
+                || (farAbove(left.halfHour(), taken.halfHour()) && farAbove(left.trimmed(), taken.halfHour()));
+    }
+
+    private static boolean farAbove(ProbeCounts left, ProbeCounts taken) {
+        return left.standardErrorsAbove(taken) >= BEYOND_CHANCE;
     }
 
     /** Whether a partial move helps: certainly fewer requests fail, or they are answered much faster. */
     static boolean gains(Verdict from, Verdict to) {
         Evidence left = from.evidence();
         Evidence taken = to.evidence();
-        if (!halfAsOften(left.fresh(), taken.fresh()) && left.latencyFactor() <= LATENCY_LIMIT) {
+        boolean slow = left.latencyFactor() > LATENCY_LIMIT;
+        if (slow && muchFaster(left, taken) && !failsMore(taken, left)) {
+            return true;
+        }
+        if (!(slow || halfAsOften(left.fresh(), taken.fresh())) || mayShareFault(from, to)) {
             return false;
         }
-        if (left.latencyFactor() <= LATENCY_LIMIT && mayShareFault(from, to)) {
-            return false;
-        }
-        double long80 = lowerBound(left.trimmed(), taken.halfHour(), GAIN_80);
         boolean over = left.fresh().probes() > 0
                 && (left.fresh().ratio() < GAIN_MIN
                         || left.fresh().tailBelow(left.trimmed().ratio()) < OVER);
-        if (long80 >= GAIN_MIN && !over) {
+        if (!over && lowerBound(left.trimmed(), taken.halfHour(), GAIN_80) >= GAIN_MIN) {
             return true;
         }
-        double short999 = lowerBound(left.fresh(), taken.fresh(), GAIN_999);
-        if (short999 >= GAIN_MIN && left.trimmed().exceeds(left.cleanLimit(), 0.001)) {
-            return true;
-        }
-        return left.latencyFactor() > LATENCY_LIMIT && muchFaster(left, taken) && !failsMore(taken, left);
-    }
-
-    /**
-     * Whether both fail partly, and chance explains the difference over the same period. The fresh probes cannot tell: they start
-     * again after each run of failures, so the target that had the last one looks clean.
-     */
-    private static boolean mayShareFault(Verdict from, Verdict to) {
-        return to.state() == Verdict.State.DEGRADED
-                && to.evidence().window().ratio() >= GAIN_MIN
-                && lowerBound(from.evidence().window(), to.evidence().window(), GAIN_999) <= 0;
+        return lowerBound(left.fresh(), taken.fresh(), GAIN_999) >= GAIN_MIN
+                && left.trimmed().exceeds(left.cleanLimit(), 0.001);
     }
 
     /** A slow answer is better than an error. A new fault shows in the present probes first, a small one in the longer period. */
@@ -202,7 +217,7 @@ public final class TargetComparison {
     static boolean likelyGain(Verdict from, Verdict to) {
         ProbeCounts left = from.evidence().fresh();
         ProbeCounts taken = to.evidence().fresh();
-        return halfAsOften(left, taken) && lowerBound(left, taken, GAIN_95) >= GAIN_MIN;
+        return halfAsOften(left, taken) && lowerBound(left, taken, GAIN_95) >= GAIN_MIN && !mayShareFault(from, to);
     }
 
     /** Whether the other target fails at most half as often. */

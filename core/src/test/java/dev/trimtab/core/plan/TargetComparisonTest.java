@@ -12,14 +12,21 @@ import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.name.SteeredName;
 import dev.trimtab.core.name.TargetId;
+import dev.trimtab.core.spec.FailureClass;
 import dev.trimtab.core.spec.ProbeKind;
 import dev.trimtab.seeds.Seeds;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.SplittableRandom;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** When moving users to another target helps, and when the numbers only seem to say so. */
 class TargetComparisonTest {
@@ -41,7 +48,10 @@ class TargetComparisonTest {
     @Test
     void a_random_difference_is_not_clearly_better() {
         assertThat(TargetComparison.clearlyBetter(last(12, 3), last(12, 1))).isFalse();
-        assertThat(TargetComparison.clearlyBetter(last(120, 30), last(120, 10))).isTrue();
+        assertThat(TargetComparison.clearlyBetter(last(120, 30), last(120, 10)))
+                .as("both fail, and are compared again and again")
+                .isFalse();
+        assertThat(TargetComparison.clearlyBetter(last(240, 60), last(240, 20))).isTrue();
     }
 
     @Test
@@ -73,9 +83,49 @@ class TargetComparisonTest {
 
         assertThat(TargetComparison.clearlyBetter(present(4, 12), partly)).isFalse();
         assertThat(TargetComparison.clearlyBetter(present(4, 24), partly)).isTrue();
-        assertThat(TargetComparison.clearlyBetter(present(6, 12), partly))
-                .as("all of the newest probes fail")
+        assertThat(TargetComparison.clearlyBetter(present(6, 12), partly)).isFalse();
+        assertThat(TargetComparison.clearlyBetter(present(6, 6), present(0, 3)))
+                .as("a few errors keep no users on a dead target")
                 .isTrue();
+    }
+
+    /** Some remain: when a fault begins, all probes of one CDN may pass by chance. */
+    @ParameterizedTest
+    @ValueSource(doubles = {0.2, 0.35, 0.5})
+    void of_two_targets_that_fail_equally_hardly_ever_one_is_better(double ratio) {
+        long moved = IntStream.range(0, 50)
+                .filter(seed -> intervalsUntilMove(seed, ratio, ratio).isPresent())
+                .count();
+
+        assertThat(moved).as("of 50 half hours").isLessThanOrEqualTo(3);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 2", "0.03, 3", "0.3, 10"})
+    void a_target_with_errors_soon_is_better_than_a_dead_one(double ratio, int intervals) {
+        for (int seed = 0; seed < 20; seed++) {
+            assertThat(intervalsUntilMove(seed, 1, ratio).orElseThrow()).isLessThanOrEqualTo(intervals);
+        }
+    }
+
+    /** Empty when neither edge is better within half an hour. */
+    private static OptionalInt intervalsUntilMove(int seed, double atA, double atB) {
+        Scene scene = onThreeNetworks(new SplittableRandom(seed));
+        Map<CdnId, Double> failing = Map.of(Scene.A, atA, Scene.B, atB);
+        scene.faults = (vantage, cdn, kind) -> Scene.Fault.of(failing.getOrDefault(cdn, 0.0), FailureClass.STATUS);
+        for (int interval = 1; interval <= 180; interval++) {
+            scene.tick();
+            if (moves(of(scene, Scene.A), of(scene, Scene.B)) || moves(of(scene, Scene.B), of(scene, Scene.A))) {
+                return OptionalInt.of(interval);
+            }
+        }
+        return OptionalInt.empty();
+    }
+
+    private static boolean moves(Verdict from, Verdict to) {
+        return from.state() == Verdict.State.UNHEALTHY
+                ? TargetComparison.clearlyBetter(from, to)
+                : from.state() == Verdict.State.DEGRADED && to.state().usable() && TargetComparison.gains(from, to);
     }
 
     @Test

@@ -24,9 +24,9 @@ class ExpectedSharesTest {
                 """.formatted(demand, event))).isEqualTo(Map.of("b", 10_000));
     }
 
-    /** With these seeds, one CDN looks clean just after a run of failures. Many other seeds still move users. */
+    /** With these seeds, one CDN looks clean just after a run of failures. */
     @ParameterizedTest
-    @ValueSource(ints = {3, 5, 9})
+    @ValueSource(ints = {2, 3, 6, 7, 14})
     void a_partial_fault_of_both_cdns_is_no_reason_to_reduce_one(int seed) {
         assertThat(lastShares("""
                 edge a weight=50
@@ -36,6 +36,43 @@ class ExpectedSharesTest {
                 seed %d
                 end 20m
                 """.formatted(seed))).isEqualTo(Map.of("a", 5_000, "b", 5_000));
+    }
+
+    /** With these seeds, the first probes of the origin pass, or the attribution is late when a dies. */
+    @ParameterizedTest
+    @ValueSource(ints = {2, 4, 5, 26, 28})
+    void errors_of_the_origin_send_no_users_to_it_or_to_the_sorry_page(int seed) {
+        var answers = Judge.run(CaseText.read("""
+                region default 100%%
+                edge a weight=50
+                edge b weight=50
+                origin o capacity=20%%
+                static s
+                1m fail o 30%% *
+                1m fail a 30%% *
+                1m fail b 30%% *
+                15m fail a 100%% *
+                seed %d
+                end 20m
+                """.formatted(seed))).shares();
+
+        assertThat(answers).allSatisfy(answer -> assertThat(answer.bp()).doesNotContainKeys("o", "s"));
+        assertThat(answers.getLast().bp()).containsOnlyKeys("b");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"manual, 10000", "auto, 6667"})
+    void new_weights_do_not_wait_for_the_approval_of_another_return(String failback, int share) {
+        assertThat(lastShares("""
+                settings default failback=%s
+                edge a weight=40
+                edge b weight=40
+                edge c weight=20
+                1m fail c 100%% *
+                3m fail c 0%% *
+                40m weight a 0
+                end 90m
+                """.formatted(failback))).containsEntry("b", share);
     }
 
     private static Map<String, Integer> lastShares(String text) {
