@@ -32,4 +32,11 @@ class FoldersTest {
 
         assertThat(parent).isEmptyDirectory();
     }
+
+    @Test
+    void a_link_to_a_missing_folder_is_deleted() throws IOException {
+        Folders.delete(Files.createSymbolicLink(parent.resolve("link"), parent.resolve("missing")));
+
+        assertThat(parent).isEmptyDirectory();
+    }
 }
