@@ -112,7 +112,7 @@ final class ConfigSchema {
             optional(
                     "reporting",
                     new Whole(1, 1000),
-                    "2, or `networks` when that is more",
+                    PolicyReader.USUALLY_REPORTING + ", or `networks` when that is more",
                     "networks that must have a result for a target"));
 
     static final Section LIMITS = Section.of(
@@ -197,7 +197,7 @@ final class ConfigSchema {
                             optional(
                                     "headroom",
                                     new Range(Amount.PERCENT, "0%", "99.99%"),
-                                    "10% of an origin, else 0%",
+                                    CdnSpec.ORIGIN_HEADROOM_BP / 100 + "% of an origin, else 0%",
                                     "part of the capacity that stays free")),
                     "",
                     "the traffic that it can handle"),

@@ -13,8 +13,8 @@ import java.util.function.Function;
  * A node of the YAML tree with its path and its type in the schema. Values of the wrong type or out of range read as absent,
  * because {@link SchemaValidator} has already reported them.
  *
- * <p>{@link #duration}, {@link #percent}, {@link #bytes}, {@link #number(String)} and {@link #word} return the default of the
- * schema for an absent key. The other methods are for keys without a fixed default.
+ * <p>{@link #duration}, {@link #percent}, {@link #bytes}, {@link #number(String)}, {@link #word} and {@link #words} return the
+ * default of the schema for an absent key. The other methods are for keys without a fixed default.
  */
 public record Cursor(String path, YamlNode node, SchemaNode shape) {
     /** A file without a schema. */
@@ -74,6 +74,14 @@ public record Cursor(String path, YamlNode node, SchemaNode shape) {
         return value(key, Optional::of);
     }
 
+    /** For a list whose default is written as {@code [a, b]}. */
+    List<String> words(String key) {
+        List<String> given = texts(key);
+        return given.isEmpty()
+                ? List.of(otherwise(key).replaceAll("[\\[\\]]", "").split(", ", -1))
+                : given;
+    }
+
     boolean inRange() {
         return switch (shape) {
             case SchemaNode.Range range -> text().filter(range::contains).isPresent();
@@ -82,14 +90,17 @@ public record Cursor(String path, YamlNode node, SchemaNode shape) {
         };
     }
 
-    private <T> T value(String key, Function<String, Optional<T>> parser) {
-        String otherwise = type() instanceof Section section
+    private String otherwise(String key) {
+        return type() instanceof Section section
                 ? section.key(key).map(SchemaNode.KeyShape::otherwise).orElse("")
                 : "";
+    }
+
+    private <T> T value(String key, Function<String, Optional<T>> parser) {
         return get(key).filter(Cursor::inRange)
                 .flatMap(Cursor::text)
                 .flatMap(parser)
-                .or(() -> parser.apply(otherwise))
+                .or(() -> parser.apply(otherwise(key)))
                 .orElseThrow(() -> new IllegalArgumentException(path + "." + key + " has no fixed default"));
     }
 

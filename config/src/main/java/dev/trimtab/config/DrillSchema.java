@@ -14,6 +14,7 @@ import dev.trimtab.config.SchemaNode.Section;
 import dev.trimtab.config.SchemaNode.Whole;
 import dev.trimtab.core.spec.DrillTemplate;
 import dev.trimtab.core.spec.DrillTemplate.Objectives;
+import dev.trimtab.core.spec.DrillTemplate.Times;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -108,14 +109,21 @@ final class DrillSchema {
             optional(
                     "ramp",
                     RAMP,
-                    "0s; 5m for `full-failover` and `origin-only`",
+                    AmountParser.shown(Times.usualRamp("live-drain")) + "; "
+                            + AmountParser.shown(Times.usualRamp("full-failover"))
+                            + " for `full-failover` and `origin-only`",
                     "from the first of five equal steps to the last; with a list of percentages, the drill does not"
                             + " run"),
-            optional("hold", TextFormats.DURATION, "10m; 15m for `standby-warm`", "how long the users stay"),
+            optional(
+                    "hold",
+                    TextFormats.DURATION,
+                    AmountParser.shown(Times.usualHold("live-drain")) + "; "
+                            + AmountParser.shown(Times.usualHold("standby-warm")) + " for `standby-warm`",
+                    "how long the users stay"),
             optional(
                     "max",
                     TextFormats.DURATION,
-                    "ramp + hold + 10m",
+                    "ramp + hold + " + AmountParser.shown(Times.USUAL_MARGIN),
                     "time after which users return in any case; at most 1d"));
 
     static final ListOf DRILLS = new ListOf(new ByKind("kind", kinds()), 0, ConfigSchema.LIST_MAX);

@@ -28,6 +28,9 @@ public final class PolicyReader {
             Automation automation,
             Duration ttl) {}
 
+    /** The default of {@code quorum.reporting}, unless more networks must agree. */
+    static final int USUALLY_REPORTING = 2;
+
     /** With a longer TTL a failover ends before half of the users have got the new answer. */
     private static final Duration TTL_SLOW = Duration.ofMinutes(5);
 
@@ -146,7 +149,7 @@ public final class PolicyReader {
     private QuorumSpec quorum() {
         SectionWithDefaults quorum = layers.in("quorum");
         int networks = quorum.number("networks");
-        int reporting = quorum.given("reporting").orElse(Math.max(2, networks));
+        int reporting = quorum.given("reporting").orElse(Math.max(USUALLY_REPORTING, networks));
         if (reporting < networks) {
             Cursor at = quorum.get("reporting").orElse(name);
             problems.error(

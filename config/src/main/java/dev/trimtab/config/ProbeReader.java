@@ -171,7 +171,7 @@ final class ProbeReader {
         at.entries("headers").forEach((name, value) -> value.text().ifPresent(text -> headers.put(name, text)));
         SortedMap<String, String> secrets = new TreeMap<>();
         at.entries("secretHeaders").forEach((name, value) -> value.text().ifPresent(file -> secrets.put(name, file)));
-        List<RequestSpec.Protocol> protocols = at.texts("protocols").stream()
+        List<RequestSpec.Protocol> protocols = at.words("protocols").stream()
                 .map(word -> RequestSpec.Protocol.valueOf(upper(word)))
                 .distinct()
                 .toList();
@@ -181,7 +181,7 @@ final class ProbeReader {
                 scheme,
                 at.text("path").orElse("/"),
                 at.word("host"),
-                protocols.isEmpty() ? List.of(RequestSpec.Protocol.HTTP1) : protocols,
+                protocols,
                 headers,
                 at.number("redirects"),
                 bodyLimit,

@@ -51,7 +51,7 @@ public record CdnSpec(
     public static final Duration SORRY_AFTER = Duration.ofMinutes(2);
 
     /** An origin keeps a tenth of its declared capacity free, because an origin at its limit is an outage. */
-    private static final int ORIGIN_HEADROOM_BP = 1_000;
+    public static final int ORIGIN_HEADROOM_BP = 1_000;
 
     /**
      * Capacity in requests per second. It limits shares only while the total demand is known.

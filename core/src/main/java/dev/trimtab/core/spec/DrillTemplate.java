@@ -48,12 +48,22 @@ public record DrillTemplate(
         /** What {@link #valid} requires of {@code max}. */
         public static final String RULE = "must be longer than ramp and hold together, and at most 1d";
 
+        /** By default, {@code max} is this much longer than ramp and hold together. */
+        public static final Duration USUAL_MARGIN = Duration.ofMinutes(10);
+
         /** A time that is not given has the default of the kind. */
         public static Times of(String kind, Optional<Duration> ramp, Optional<Duration> hold, Optional<Duration> max) {
-            boolean large = kind.equals("full-failover") || kind.equals("origin-only");
-            Duration moves = ramp.orElse(Duration.ofMinutes(large ? 5 : 0));
-            Duration stays = hold.orElse(Duration.ofMinutes(kind.equals("standby-warm") ? 15 : 10));
-            return new Times(moves, stays, max.orElse(moves.plus(stays).plusMinutes(10)));
+            Duration moves = ramp.orElse(usualRamp(kind));
+            Duration stays = hold.orElse(usualHold(kind));
+            return new Times(moves, stays, max.orElse(moves.plus(stays).plus(USUAL_MARGIN)));
+        }
+
+        public static Duration usualRamp(String kind) {
+            return Duration.ofMinutes(kind.equals("full-failover") || kind.equals("origin-only") ? 5 : 0);
+        }
+
+        public static Duration usualHold(String kind) {
+            return Duration.ofMinutes(kind.equals("standby-warm") ? 15 : 10);
         }
 
         public boolean valid() {

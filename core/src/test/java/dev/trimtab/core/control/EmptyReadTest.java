@@ -80,9 +80,7 @@ class EmptyReadTest {
 
     @Test
     void an_empty_read_causes_no_write_either_when_drift_is_only_reported() {
-        PublishSpec usual = PublishSpec.DEFAULT;
-        world.publish(new PublishSpec(
-                usual.testWriteEvery(), usual.acceptedBy(), usual.divergenceMax(), PublishSpec.Drift.REPORT));
+        world.publish(1, PublishSpec.Drift.REPORT);
         steered();
         int before = world.writes();
 

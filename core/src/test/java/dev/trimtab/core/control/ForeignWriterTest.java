@@ -46,12 +46,6 @@ class ForeignWriterTest {
     private static final Duration LONG =
             Duration.ofHours(1).plus(Synchronizer.REREAD_EVERY).plusSeconds(5);
 
-    private static final PublishSpec REPORT_ONLY = new PublishSpec(
-            PublishSpec.DEFAULT.testWriteEvery(),
-            PublishSpec.DEFAULT.acceptedBy(),
-            PublishSpec.DEFAULT.divergenceMax(),
-            PublishSpec.Drift.REPORT);
-
     private final World world = new World();
 
     @BeforeEach
@@ -366,7 +360,7 @@ class ForeignWriterTest {
                 FakeDnsProvider.EXACT,
                 (server, name, type, timeout) -> new ServerAnswer.Seen(server, failing, Duration.ofSeconds(5)));
         served.provider.servers(List.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), 53)));
-        served.publish(REPORT_ONLY);
+        served.publish(1, PublishSpec.Drift.REPORT);
         served.run(Duration.ofSeconds(30));
         served.fail(World.A, FailureClass.STATUS);
         served.run(Duration.ofSeconds(20));
@@ -576,7 +570,7 @@ class ForeignWriterTest {
     }
 
     private void reportOnly() {
-        world.publish(REPORT_ONLY);
+        world.publish(1, PublishSpec.Drift.REPORT);
     }
 
     private void releaseAndResume() {

@@ -32,8 +32,7 @@ class ProvidersCaughtUpTest {
 
     @Test
     void a_return_waits_for_the_configured_number_of_providers() {
-        PublishSpec usual = PublishSpec.DEFAULT;
-        world.publish(new PublishSpec(usual.testWriteEvery(), 2, usual.divergenceMax(), usual.drift()));
+        world.publish(2, PublishSpec.Drift.CORRECT);
         world.fail(World.A, FailureClass.STATUS);
         world.run(Duration.ofSeconds(10));
         other.condition(FakeDnsProvider.Condition.UNREACHABLE);

@@ -143,9 +143,7 @@ class ReconfiguredTest {
 
     @Test
     void a_configured_new_address_does_not_count_as_drift() {
-        PublishSpec usual = PublishSpec.DEFAULT;
-        world.publish(new PublishSpec(
-                usual.testWriteEvery(), usual.acceptedBy(), usual.divergenceMax(), PublishSpec.Drift.REPORT));
+        world.publish(1, PublishSpec.Drift.REPORT);
         world.run(Duration.ofSeconds(30));
 
         targets(

@@ -331,7 +331,9 @@ public final class World {
     }
 
     /** With these publish settings. */
-    public void publish(PublishSpec publish) {
+    public void publish(int acceptedBy, PublishSpec.Drift drift) {
+        PublishSpec usual = PublishSpec.DEFAULT;
+        PublishSpec publish = new PublishSpec(usual.testWriteEvery(), acceptedBy, usual.divergenceMax(), drift);
         reload(Specs.from(spec).publish(publish));
     }
 
