@@ -78,8 +78,7 @@ public final class TargetMemory {
                     .with(new TargetState.Eased(after, now, relapses.holdDown(failback, now), Optional.empty()));
         }
         return switch (standing.state()) {
-            case TargetState.In in ->
-                reducedByPin(target) && target.returns().failsPartly() ? reduced(target) : standing;
+            case TargetState.In in -> standing;
             case TargetState.Out out ->
                 target.ending() && after == 0
                         ? standing.with(new TargetState.Eased(0, now, out.holdDown(), Optional.empty()))
@@ -92,19 +91,9 @@ public final class TargetMemory {
 
     /** Whether it has fewer users than it gets later. A fault then needs a hold-down, even if no users leave. */
     private boolean belowFullShare(Target target) {
-        return afterBp(target) == 0 || target.returning() || reducedByPin(target);
-    }
-
-    private boolean reducedByPin(Target target) {
-        return situation.pinned(target.region()) && afterBp(target) < target.configuredBp();
-    }
-
-    /** As after a partial move whose pause is over: the missing users come after a hold-down, and in steps. */
-    private StateWithRelapses reduced(Target target) {
-        Duration holdDown = target.standing().relapses().holdDown(failback, now);
-        return target.standing()
-                .with(new TargetState.Eased(
-                        afterBp(target), now.minus(failback.stepEvery()), holdDown, Optional.empty()));
+        return afterBp(target) == 0
+                || target.returning()
+                || (situation.pinned(target.region()) && afterBp(target) < target.configuredBp());
     }
 
     /** Whether a partial fault is a relapse. A CDN that fails only under load looks healthy as soon as it has no users. */
@@ -142,7 +131,9 @@ public final class TargetMemory {
         StateWithRelapses standing = target.standing();
         int after = afterBp(target);
         boolean steps = isStep(target);
-        Instant away = left instanceof TargetState.Away state ? state.leftAt() : now;
+        Instant away = left instanceof TargetState.Out out
+                ? out.since()
+                : left instanceof TargetState.Eased eased ? eased.steppedAt() : now;
         StateWithRelapses counted = standing.afterFault()
                 ? standing.with(standing.relapses().afterAbsence(away, now).back(now))
                 : standing;

@@ -118,7 +118,8 @@ final class Comparisons {
                 .mapToLong(event -> event instanceof CaseEvent.Freeze freeze ? freeze.until() : 0)
                 .max()
                 .orElse(0);
-        long allowed = Math.max(Math.max(ends, begins + lasts), frozen)
+        long windowOpens = 60L * settings.windowFrom();
+        long allowed = Math.max(Math.max(ends, begins + lasts), Math.max(frozen, windowOpens))
                 + settings.holdDown()
                 + 2L * settings.stepEvery() * settings.stepsOfReturn();
         if (other.refused().isEmpty() && endsLater > allowed) {

@@ -38,4 +38,13 @@ final class Left {
     static boolean full(Situation now, String region) {
         return now.losers(region).stream().anyMatch(cdn -> now.load(cdn, now.splitBefore()) > 0.9 * now.limit(cdn));
     }
+
+    /** Whether users left a CDN that is full now, because it took those of a failing CDN in another region. */
+    static boolean madeRoom(Situation now, String region) {
+        return now.losers(region).stream()
+                .filter(cdn -> now.load(cdn, now.split()) > 0.9 * now.limit(cdn))
+                .flatMap(cdn -> now.regions().stream().filter(other -> now.gained(other, cdn) > 0))
+                .anyMatch(other -> now.losers(other).stream()
+                        .anyMatch(cdn -> now.isSorryPage(cdn) || now.failing(other, cdn) > 0));
+    }
 }

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** What users expect when a CDN works again. */
 final class ReturnChecks implements Check {
@@ -29,7 +30,7 @@ final class ReturnChecks implements Check {
     public void check(Situation now, String region, Findings findings) {
         List<String> returning = left.returning(now, region);
         // After a failure of the DNS provider, earlier decisions are written late.
-        if (!returning.isEmpty() && !Left.forced(now, region, 60) && now.writable()) {
+        if (!returning.isEmpty() && !Left.forced(now, region, 60) && !Left.madeRoom(now, region) && now.writable()) {
             begins(now, region, returning.getFirst(), findings);
         }
         if (!now.configuration().holdsOneAnswer()) {
@@ -58,6 +59,13 @@ final class ReturnChecks implements Check {
         int gained = now.gained(region, cdn);
         if (gained < 0 && now.dead(region, cdn, 0)) {
             leftAt.put(place, now.t());
+        }
+        // Its return was complete. After the pin, weights apply at once to a CDN that still has users.
+        if (now.pinned(region)
+                && now.before(region).keySet().equals(Set.of(cdn))
+                && now.share(region, cdn) > 0
+                && now.failing(region, cdn) < 1) {
+            leftAt.remove(place);
         }
         if (gained <= 0 || !leftAt.containsKey(place)) {
             return;
