@@ -199,7 +199,7 @@ final class PlanTakeover {
                     && losers.stream()
                             .allMatch(one -> mustLeave(one) || gainedBp(one) > -WHOLE_STEP_BP || makesRoom(one));
             boolean commandEnded =
-                    accepted.move() == Move.OPERATOR && !operators().changeSharesOf(served.name());
+                    accepted.move() == Move.OPERATOR && losers.stream().noneMatch(this::commanded);
             return (urgent && !wanted)
                     || commandEnded
                     || losers.stream().anyMatch(this::recovered)
@@ -232,10 +232,18 @@ final class PlanTakeover {
                             && reduced.cleanSince().isEmpty();
                 case UNKNOWN -> false;
             };
-            return fault
-                    || sorryPage(cdn)
-                    || pinned(verdict.region())
-                    || operators().drainOf(served.name(), verdict.region(), cdn).isPresent();
+            return fault || sorryPage(cdn) || commanded(verdict);
+        }
+
+        /** Whether a pin or a drain in force takes users from it. */
+        private boolean commanded(Verdict verdict) {
+            return pinned(verdict.region())
+                    || operators()
+                            .drainOf(
+                                    served.name(),
+                                    verdict.region(),
+                                    verdict.target().cdn())
+                            .isPresent();
         }
 
         private boolean sorryPage(CdnId cdn) {

@@ -77,6 +77,11 @@ public record Evidence(
                 Collections.emptySortedMap());
     }
 
+    /** Whether an outage ended so recently that {@link #present} reaches back to it. */
+    public boolean presentContainsOutage() {
+        return fresh.probes() < present.probes();
+    }
+
     /** The failure ratio up to which a target is clean. */
     public double cleanLimit() {
         return Math.max(CLEAN_TIMES_BASELINE * baseline, CLEAN_FLOOR);

@@ -35,9 +35,14 @@ public record RecoveryProof(int needed, SortedMap<CdnId, Networks> after) {
      *
      * @param passed in which the target passed a probe that started after the other target began to fail
      * @param failing in which the other target fails
+     * @param lasting those of {@code passed} in which a check of the other target has failed {@value #LASTING_PROBES} times
+     *     in a row, and still fails
      */
-    public record Networks(int passed, int failing) {
-        static final Networks NONE = new Networks(0, 0);
+    public record Networks(int passed, int failing, int lasting) {
+        static final Networks NONE = new Networks(0, 0, 0);
+
+        /** A partial fault hardly ever causes such a run in several networks at once. */
+        static final int LASTING_PROBES = 5;
 
         /**
          * Counts the networks in which a target fails. A network counts as passed when, at one of its vantages,
@@ -49,6 +54,7 @@ public record RecoveryProof(int needed, SortedMap<CdnId, Networks> after) {
         static Networks of(List<CheckView> failing, CdnId target) {
             BitSet passed = new BitSet();
             BitSet all = new BitSet();
+            BitSet lasting = new BitSet();
             boolean anyFails = false;
             boolean allPass = true;
             for (int i = 0; i < failing.size(); i++) {
@@ -57,6 +63,9 @@ public record RecoveryProof(int needed, SortedMap<CdnId, Networks> after) {
                         && one.checkState().state() == HealthState.UNHEALTHY) {
                     anyFails = true;
                     allPass &= one.vantageState().passesAt(one.position(), target);
+                    if (one.checkState().newest(LASTING_PROBES).failed() == LASTING_PROBES) {
+                        lasting.set(one.network());
+                    }
                 }
                 if (i + 1 == failing.size() || failing.get(i + 1).vantageState() != one.vantageState()) {
                     if (anyFails) {
@@ -67,7 +76,8 @@ public record RecoveryProof(int needed, SortedMap<CdnId, Networks> after) {
                     allPass = true;
                 }
             }
-            return new Networks(passed.cardinality(), all.cardinality());
+            lasting.and(passed);
+            return new Networks(passed.cardinality(), all.cardinality(), lasting.cardinality());
         }
     }
 
@@ -78,6 +88,11 @@ public record RecoveryProof(int needed, SortedMap<CdnId, Networks> after) {
     /** Whether users may be moved here from the failing target. */
     public boolean covers(CdnId failing) {
         return after(failing).passed() >= needed;
+    }
+
+    /** Whether, in a quorum of networks, a probe passes here that keeps failing at the other target. */
+    public boolean coversLastingFault(CdnId failing) {
+        return after(failing).lasting() >= Math.max(1, needed);
     }
 
     /** The networks that are counted against this failing target. */

@@ -123,14 +123,18 @@ public record Verdict(
                 && reason.equals(other.reason);
     }
 
-    /** When the present outage began. {@link #since} may be much earlier: a few errors of the origin are ORIGIN_FAULT, too. */
+    /**
+     * When the present outage began for most vantages that see it. {@link #since} may be much earlier: a few errors of the origin
+     * are ORIGIN_FAULT, too.
+     */
     public Instant downSince() {
-        return votes.stream()
+        List<Instant> began = votes.stream()
                 .filter(vote -> vote.state() == HealthState.UNHEALTHY)
                 .map(Vote::since)
-                .min(Instant::compareTo)
-                .filter(since::isBefore)
-                .orElse(since);
+                .sorted()
+                .toList();
+        Instant median = began.isEmpty() ? since : began.get(began.size() / 2);
+        return median.isAfter(since) ? median : since;
     }
 
     /** Whether it is DEGRADED because it is slow. */

@@ -123,7 +123,7 @@ final class Departures {
                 : (pageDue && mostlyWorks(other))
                         || (situation.reached(mayReturnFrom(other))
                                 && TargetComparison.clearlyBetter(failing, other.verdict())
-                                && !mayCauseFault(other, failing));
+                                && originWaitsUntil(failing, other).isEmpty());
         Predicate<Target> unproven = other -> awaitsProbe(failing, other);
         Optional<Target> awaited = awaitedEdge(ranked(unproven.or(better)), unproven);
         List<List<CdnId>> to = ranked(unproven.negate().and(better).and(other -> other.edge() || awaited.isEmpty()));
@@ -138,23 +138,24 @@ final class Departures {
                                         + edge.verdict().proof().sentence(edge.cdn(), from.cdn()) + ")"))
                         .or(() -> excluded(failing)
                                 .map(other -> keeps + ": " + other + " works, but is drained or excluded"))
+                        .or(
+                                () -> targets()
+                                        .flatMap(other -> originWaitsUntil(failing, other).stream())
+                                        .findFirst()
+                                        .map(
+                                                until -> keeps + " until " + until.truncatedTo(ChronoUnit.SECONDS)
+                                                        + " at the latest: another edge has errors too, and the origin may be their cause"))
                         .or(() -> Optional.of(keeps + ": no other target is clearly better")));
     }
 
-    /**
-     * Errors at a second edge point to the origin. It gets users before that edge only if the edge is no longer healthy, and
-     * the origin certainly works.
-     */
-    private boolean mayCauseFault(Target origin, Verdict failing) {
-        if (origin.edge()) {
-            return false;
+    /** Until when a better origin gets no users yet; empty for other targets. */
+    private Optional<Instant> originWaitsUntil(Verdict failing, Target to) {
+        if (to.edge() || !TargetComparison.clearlyBetter(failing, to.verdict())) {
+            return Optional.empty();
         }
-        boolean works = (origin.healthy() || origin.verdict().slowOnly())
-                && TargetComparison.beyondChance(failing, origin.verdict());
-        return targets()
-                .filter(other -> other.edge() && other.in() && other.usable())
-                .filter(other -> TargetComparison.undecided(failing, other.verdict()))
-                .anyMatch(other -> other.healthy() || !works);
+        Stream<Verdict> edges =
+                targets().filter(other -> other.edge() && other.heldBp() > 0).map(Target::verdict);
+        return TargetComparison.originWaitsUntil(failing, edges).filter(until -> !situation.reached(until));
     }
 
     /** A target that would serve the users better, but may not take any. */
@@ -339,8 +340,15 @@ final class Departures {
                 && to.healthy()
                 && situation.reached(mayReturnFrom(to))
                 && (recovered == Recovered.ANY
-                        || to.in()
-                        || (approved && to.returns().open() && (to.rested() || worksAgain(to)))));
+                        ? betterThanFailing(to)
+                        : to.in() || (approved && to.returns().open() && (to.rested() || worksAgain(to)))));
+    }
+
+    /** Otherwise users of a failing target would reach it through a full one, without proof and in many small writes. */
+    private boolean betterThanFailing(Target to) {
+        return targets()
+                .filter(from -> from.unhealthy() && from.heldBp() > 0)
+                .allMatch(from -> TargetComparison.clearlyBetter(from.verdict(), to.verdict()));
     }
 
     // ---- partial moves

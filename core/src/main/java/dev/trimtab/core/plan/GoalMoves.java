@@ -109,11 +109,16 @@ final class GoalMoves {
                 || !to.standing().relapses().justBack(failback, situation.now())) {
             return Shares.WHOLE;
         }
-        boolean pauses = situation
-                .changed()
-                .filter(last -> situation.justStepped(last.at()))
-                .isPresent();
-        return Math.max(to.configuredBp(), to.heldBp() + (pauses ? 0 : failback.stepMaxBp()));
+        return Math.max(to.configuredBp(), to.heldBp() + (pauses() ? 0 : failback.stepMaxBp()));
+    }
+
+    /** Whether a target is away, and the last change is more recent than the pause between steps. */
+    private boolean pauses() {
+        return !situation.targetStates().allIn()
+                && situation
+                        .changed()
+                        .filter(last -> situation.justStepped(last.at()))
+                        .isPresent();
     }
 
     /** Notes the targets in use that signals keep from getting more users. */
@@ -185,7 +190,7 @@ final class GoalMoves {
 
     /** Whether a difference from the weights is too small for a write of its own. */
     private boolean small(RegionId region, Shares before, Shares after, boolean limited) {
-        int least = limited ? Math.min(CHANGE_MIN_BP, failback.stepMaxBp()) : ROUNDING_BP;
+        int least = limited || pauses() ? Math.min(CHANGE_MIN_BP, failback.stepMaxBp()) : ROUNDING_BP;
         return before.equals(after)
                 || (limited && situation.justChanged(Why.REBALANCE))
                 || (before.movedTo(after) < least

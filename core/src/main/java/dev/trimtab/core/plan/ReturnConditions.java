@@ -1,6 +1,5 @@
 package dev.trimtab.core.plan;
 
-import dev.trimtab.core.health.CheckHealth;
 import dev.trimtab.core.health.Evidence;
 import dev.trimtab.core.health.Verdict;
 import dev.trimtab.core.intervention.Intervention;
@@ -159,11 +158,6 @@ final class ReturnConditions {
                 || ((onlySlow() || !justReduced)
                         && situation.reached(verdict.sameUseSince().plus(holdDown))
                         && TargetComparison.likelyGain(from.verdict(), verdict));
-    }
-
-    /** Whether a quorum holds the CDN DEGRADED, and certainly more requests fail than normal. */
-    boolean failsPartly() {
-        return target.is(Verdict.State.DEGRADED) && fails(CheckHealth.ALPHA);
     }
 
     /** Whether the CDN is slow, but no more requests fail than normal. */

@@ -10,6 +10,8 @@ import dev.trimtab.core.spec.CdnKind;
 import dev.trimtab.core.spec.NameSpec;
 import dev.trimtab.core.spec.Spec;
 import dev.trimtab.core.spec.TargetSpec;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -66,6 +68,9 @@ public final class TargetComparison {
      */
     private static final double OVER = 0.01;
 
+    /** With the default interval, this brings enough probes to compare two edges with errors. */
+    private static final Duration ORIGIN_WAITS_MAX = Duration.ofMinutes(1);
+
     /** Minimum number of probes for a failure ratio. */
     private static final int LOOKS_MIN = 20;
 
@@ -73,7 +78,18 @@ public final class TargetComparison {
 
     /** Whether {@code to} is clearly better than {@code from}, and proven to work since {@code from} failed. */
     public static boolean clearlyBetter(Verdict from, Verdict to) {
-        return to.proof().covers(from.target().cdn()) && looksBetter(from, to);
+        return to.proof().covers(from.target().cdn()) && (looksBetter(from, to) || servesWhatFails(from, to));
+    }
+
+    /**
+     * Whether a probe keeps failing at {@code from} and passes at {@code to}. The sums of all probes may hide that: the other
+     * probes of {@code from} pass, or one network cannot reach {@code to}.
+     */
+    private static boolean servesWhatFails(Verdict from, Verdict to) {
+        boolean fewErrors = to.state() == Verdict.State.DEGRADED
+                && halfAsOften(from.evidence().present(), to.evidence().present())
+                && (from.evidence().last().ratio() == 1 || !mayShareFault(from, to));
+        return to.proof().coversLastingFault(from.target().cdn()) && (to.state() == Verdict.State.HEALTHY || fewErrors);
     }
 
     /** Whether {@code to} looks clearly better but is not proven to work yet. The next probes decide. */
@@ -81,9 +97,18 @@ public final class TargetComparison {
         return !to.proof().covers(from.target().cdn()) && looksBetter(from, to);
     }
 
-    /** Whether {@code to} does not look better, because some of its probes have just failed. */
-    static boolean undecided(Verdict from, Verdict to) {
-        return to.evidence().present().failed() > 0 && !looksBetter(from, to);
+    /**
+     * Until when an origin gets no users of a failing target, because a second edge has errors. That edge may soon prove
+     * better, or the origin may cause the errors of both. Empty when the origin need not wait.
+     *
+     * @param edges the verdicts on the edges that have users
+     */
+    public static Optional<Instant> originWaitsUntil(Verdict failing, Stream<Verdict> edges) {
+        return edges.filter(edge ->
+                        edge.state().usable() && edge.evidence().present().failed() > 0)
+                .filter(edge -> !clearlyBetter(failing, edge))
+                .findFirst()
+                .map(any -> failing.downSince().plus(ORIGIN_WAITS_MAX));
     }
 
     /**
@@ -145,26 +170,27 @@ public final class TargetComparison {
 
     /**
      * Whether the other target fails too, and chance may explain the difference. Of two that fail equally, one looks much worse
-     * from time to time. So every comparison of failures asks this first.
+     * from time to time.
      */
     private static boolean mayShareFault(Verdict from, Verdict to) {
         Evidence taken = to.evidence();
         boolean failsToo = Stream.of(taken.present(), taken.window())
                 .anyMatch(probes -> probes.ratio() >= GAIN_MIN && probes.exceeds(taken.cleanLimit(), FAILS_TOO_ALPHA));
-        return failsToo && !beyondChance(from, to);
+        boolean over = taken.present().failed() == 0 && taken.fresh().failed() == 0;
+        return failsToo && !over && !beyondChance(from, to);
     }
 
     /**
      * Whether {@code from} is dead, or fails so much more often that chance cannot explain it. A sudden fault shows in the last
      * probes first, a small one only in the longer periods.
      */
-    static boolean beyondChance(Verdict from, Verdict to) {
+    private static boolean beyondChance(Verdict from, Verdict to) {
         Evidence left = from.evidence();
         Evidence taken = to.evidence();
         // An outage that is over does not count against a target.
-        boolean recovered = to.state() == Verdict.State.HEALTHY
-                && taken.fresh().probes() < taken.present().probes();
+        boolean recovered = to.state() == Verdict.State.HEALTHY && taken.presentContainsOutage();
         return left.present().ratio() == 1
+                || (recovered && left.last().ratio() == 1 && taken.fresh().failed() == 0)
                 || farAbove(left.last(), recovered ? taken.fresh() : taken.present())
                 || farAbove(left.present(), taken.present())
                 || farAbove(left.window(), taken.window())
@@ -183,7 +209,7 @@ public final class TargetComparison {
         if (slow && muchFaster(left, taken) && !failsMore(taken, left)) {
             return true;
         }
-        if (!(slow || halfAsOften(left.fresh(), taken.fresh())) || mayShareFault(from, to)) {
+        if (!(slow || halfAsOften(left.fresh(), taken.fresh())) || justEnded(left) || mayShareFault(from, to)) {
             return false;
         }
         boolean over = left.fresh().probes() > 0
@@ -194,6 +220,12 @@ public final class TargetComparison {
         }
         return lowerBound(left.fresh(), taken.fresh(), GAIN_999) >= GAIN_MIN
                 && left.trimmed().exceeds(left.cleanLimit(), 0.001);
+    }
+
+    /** Whether too many probes in a row have passed for the fault that the window still shows. */
+    private static boolean justEnded(Evidence evidence) {
+        return evidence.present().failed() == 0
+                && evidence.present().tailBelow(evidence.fresh().ratio()) < OVER;
     }
 
     /** A slow answer is better than an error. A new fault shows in the present probes first, a small one in the longer period. */
@@ -217,7 +249,10 @@ public final class TargetComparison {
     static boolean likelyGain(Verdict from, Verdict to) {
         ProbeCounts left = from.evidence().fresh();
         ProbeCounts taken = to.evidence().fresh();
-        return halfAsOften(left, taken) && lowerBound(left, taken, GAIN_95) >= GAIN_MIN && !mayShareFault(from, to);
+        return halfAsOften(left, taken)
+                && lowerBound(left, taken, GAIN_95) >= GAIN_MIN
+                && !justEnded(from.evidence())
+                && !mayShareFault(from, to);
     }
 
     /** Whether the other target fails at most half as often. */

@@ -131,9 +131,7 @@ public final class TargetMemory {
         StateWithRelapses standing = target.standing();
         int after = afterBp(target);
         boolean steps = isStep(target);
-        Instant away = left instanceof TargetState.Out out
-                ? out.since()
-                : left instanceof TargetState.Eased eased ? eased.steppedAt() : now;
+        Instant away = left instanceof TargetState.Away state ? state.leftAt() : now;
         StateWithRelapses counted = standing.afterFault()
                 ? standing.with(standing.relapses().afterAbsence(away, now).back(now))
                 : standing;

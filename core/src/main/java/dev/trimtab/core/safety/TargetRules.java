@@ -275,6 +275,7 @@ public final class TargetRules {
 
     /** Whether a step of a return, or a failover or drain to edges, is so small that it may use the headroom. */
     private static boolean trickle(SafetyReview.Input input) {
+        // An operator's move without a pin is a drain.
         boolean drain =
                 input.move() == Move.OPERATOR && input.changedRegions().stream().noneMatch(input.situation()::pinned);
         boolean toEdges = input.targets(CdnKind.ORIGIN).noneMatch(input::gains);

@@ -23,6 +23,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -106,6 +107,53 @@ class TargetComparisonTest {
         for (int seed = 0; seed < 20; seed++) {
             assertThat(intervalsUntilMove(seed, 1, ratio).orElseThrow()).isLessThanOrEqualTo(intervals);
         }
+    }
+
+    /** Network -1 is none. */
+    @ParameterizedTest(name = "{0} networks, {1} see the fault, network {2} cannot reach the other edge")
+    @CsvSource({"2, 2, -1", "3, 2, -1", "3, 3, 0", "3, 2, 2"})
+    void one_dead_probe_of_two_makes_the_other_edge_better(int networks, int seeing, int cutOff) {
+        Scene scene = new Scene(
+                        new SplittableRandom(1),
+                        Duration.ofSeconds(10),
+                        Scene.networks(networks),
+                        ProbeKind.APPLICATION,
+                        ProbeKind.CACHED_OBJECT)
+                .run(Duration.ofMinutes(5));
+        scene.faults = (vantage, cdn, kind) -> {
+            boolean atA = cdn.equals(Scene.A) && kind == ProbeKind.APPLICATION && vantage < seeing;
+            boolean atB = cdn.equals(Scene.B) && vantage == cutOff;
+            return Scene.Fault.of(atA || atB ? 1 : 0, FailureClass.STATUS);
+        };
+
+        scene.run(Duration.ofSeconds(30));
+
+        assertThat(TargetComparison.clearlyBetter(of(scene, Scene.A), of(scene, Scene.B)))
+                .isTrue();
+    }
+
+    @Test
+    void the_origin_waits_for_an_edge_with_errors_one_minute_at_most() {
+        Verdict failing = present(4, 12);
+
+        assertThat(TargetComparison.originWaitsUntil(failing, Stream.of(present(0, 6))))
+                .contains(failing.since().plusSeconds(60));
+        assertThat(TargetComparison.originWaitsUntil(failing, Stream.of(present(0, 0))))
+                .isEmpty();
+    }
+
+    @Test
+    void one_network_does_not_date_the_outage_that_a_sorry_page_waits_for() {
+        Scene scene = onThreeNetworks(new SplittableRandom(1));
+        scene.faults = (vantage, cdn, kind) ->
+                Scene.Fault.of(vantage == 0 && cdn.equals(Scene.A) ? 1 : 0.15, FailureClass.STATUS);
+        scene.run(Duration.ofMinutes(15));
+        scene.faults = (vantage, cdn, kind) -> Scene.Fault.of(1, FailureClass.STATUS);
+
+        Verdict failing = of(scene.run(Duration.ofSeconds(30)), Scene.A);
+
+        assertThat(failing.votes().getFirst().since()).isBefore(failing.since());
+        assertThat(failing.downSince()).isAfter(failing.since().plusSeconds(60));
     }
 
     /** Empty when neither edge is better within half an hour. */

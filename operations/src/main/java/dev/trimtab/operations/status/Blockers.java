@@ -547,12 +547,25 @@ final class Blockers {
                         .filter(cdn -> round.spec().cdn(cdn).veto().isEmpty())
                         .flatMap(cdn -> Optional.ofNullable(verdicts.get(cdn)).stream())
                         .anyMatch(other -> switch (failing.state()) {
-                            case UNHEALTHY -> TargetComparison.clearlyBetter(failing, other);
+                            case UNHEALTHY ->
+                                TargetComparison.clearlyBetter(failing, other)
+                                        && !originWaits(failing, other, verdicts);
                             // A sorry page, which has no verdict, is left for any target that works.
                             case UNKNOWN -> true;
                             case HEALTHY, DEGRADED, ORIGIN_FAULT -> false;
                         }))
                 .isPresent();
+    }
+
+    private boolean originWaits(Verdict failing, Verdict to, SortedMap<CdnId, Verdict> verdicts) {
+        Shares held = name.publication().orElseThrow().plan().in(region);
+        Stream<Verdict> edges = verdicts.values().stream()
+                .filter(one -> held.of(one.target().cdn()) > 0
+                        && round.spec().cdn(one.target().cdn()).kind() == CdnKind.EDGE);
+        return round.spec().cdn(to.target().cdn()).kind() == CdnKind.ORIGIN
+                && TargetComparison.originWaitsUntil(failing, edges)
+                        .filter(round.at()::isBefore)
+                        .isPresent();
     }
 
     private Blocker unproven(List<CdnId> usable) {

@@ -202,7 +202,8 @@ public record FailureForecast(
         private Verdict proven(Verdict was, NameView name) {
             TreeMap<CdnId, RecoveryProof.Networks> after =
                     new TreeMap<>(was.proof().after());
-            after.put(cdn, new RecoveryProof.Networks(was.state().usable() ? was.reporting() : 0, was.reporting()));
+            int passed = was.state().usable() ? was.reporting() : 0;
+            after.put(cdn, new RecoveryProof.Networks(passed, was.reporting(), passed));
             return new Verdict(
                     was.target(),
                     was.region(),
