@@ -56,7 +56,7 @@ final class ReturnConditions {
         return (target.returning() ? works() : over(target.state()) && !slow())
                 && (stepDue() || asksFirst())
                 && !othersBeginSoon()
-                && !standbyFills()
+                && !reliefUnderWay()
                 && windowOpen()
                 && !target.ending()
                 && !situation.pinned(target.region())
@@ -78,10 +78,9 @@ final class ReturnConditions {
                 .anyMatch(at -> !situation.reached(at) && !at.isAfter(latest));
     }
 
-    /** Whether a standby is getting users of a partly failing CDN in steps. A return would take them away between the steps. */
-    private boolean standbyFills() {
-        return situation.probed(target.region()).anyMatch(Target::standsIn)
-                && situation
+    /** Whether users are leaving a partly failing CDN in steps. A return between these steps would move the same users again. */
+    private boolean reliefUnderWay() {
+        return situation
                         .probed(target.region())
                         .anyMatch(other -> other.is(Verdict.State.DEGRADED)
                                 && other.state() instanceof TargetState.Eased last
@@ -213,7 +212,7 @@ final class ReturnConditions {
                         " and waits because it is slow: %.1f times its usual latency, limit %.1f",
                         target.verdict().evidence().latencyFactor(),
                         TargetComparison.LATENCY_LIMIT)
-                : stepDue() && !standbyFills() ? "" : " and waits for the next step";
+                : stepDue() && !reliefUnderWay() ? "" : " and waits for the next step";
         return " has completed its hold-down" + missing + missingSignal();
     }
 

@@ -68,6 +68,9 @@ public final class TargetComparison {
      */
     private static final double OVER = 0.01;
 
+    /** Larger than {@link #OVER}: an error only delays a move until the next failed probe. */
+    private static final double JUST_ENDED = 0.05;
+
     /** With the default interval, this brings enough probes to compare two edges with errors. */
     private static final Duration ORIGIN_WAITS_MAX = Duration.ofMinutes(1);
 
@@ -222,10 +225,10 @@ public final class TargetComparison {
                 && left.trimmed().exceeds(left.cleanLimit(), 0.001);
     }
 
-    /** Whether too many probes in a row have passed for the fault that the window still shows. */
+    /** Whether too many probes in a row have passed for the fault that the longer periods still show. */
     private static boolean justEnded(Evidence evidence) {
-        return evidence.present().failed() == 0
-                && evidence.present().tailBelow(evidence.fresh().ratio()) < OVER;
+        double before = Math.max(evidence.fresh().ratio(), evidence.trimmed().ratio());
+        return evidence.present().failed() == 0 && evidence.present().tailBelow(before) < JUST_ENDED;
     }
 
     /** A slow answer is better than an error. A new fault shows in the present probes first, a small one in the longer period. */
