@@ -370,13 +370,19 @@ public final class Planner {
      * headroom. Users of a dead edge do not wait even for that: the expected load contains misses that the edge no longer sends.
      */
     private Optional<Proposal> warming(Why why, CapacityLimits room, Plan base, List<Allocation.Users> waiting) {
+        // Only caches that these users will need: a rebalancing would empty the others again.
+        Allocation later = new Allocation(situation, room, base).with(CapacityLimits.Use.DIRECT);
+        later.move(waiting);
         Plan plan = base;
         for (Allocation.Users users : waiting) {
             RegionId region = users.region();
             Target from = situation.target(region, users.from().orElseThrow());
             boolean dead = why == Why.FAILOVER && from.edge() && from.unhealthy();
             for (CdnId cold : users.to().stream().flatMap(List::stream).toList()) {
-                if (situation.target(region, cold).cold() && plan.in(region).equals(base.in(region))) {
+                boolean needed = later.shares(region).of(cold) > base.in(region).of(cold);
+                if (needed
+                        && situation.target(region, cold).cold()
+                        && plan.in(region).equals(base.in(region))) {
                     Allocation more = new Allocation(situation, room, plan)
                             .with(dead ? CapacityLimits.Use.DIRECT : CapacityLimits.Use.HEADROOM);
                     Allocation.Users few = new Allocation.Users(
