@@ -21,6 +21,7 @@ import java.util.SortedMap;
  * @param typicalMillis median over the networks of the total time of each check's fastest new probe; 0 when unknown
  * @param failingNetworks the probes within {@code detect.window} of each network in which more fail than random errors
  *     explain, and still do
+ * @param freshTrimmed {@code fresh}, with the worst networks counted as in {@code trimmed}
  */
 public record Evidence(
         ProbeCounts last,
@@ -32,7 +33,8 @@ public record Evidence(
         double baseline,
         double latencyFactor,
         int typicalMillis,
-        SortedMap<Network, ProbeCounts> failingNetworks) {
+        SortedMap<Network, ProbeCounts> failingNetworks,
+        ProbeCounts freshTrimmed) {
     /** Baseline of a target without history. */
     public static final double BASELINE_START = 0.002;
 
@@ -74,7 +76,8 @@ public record Evidence(
                 baseline,
                 latencyFactor,
                 typicalMillis,
-                Collections.emptySortedMap());
+                Collections.emptySortedMap(),
+                fresh);
     }
 
     /** Whether an outage ended so recently that {@link #present} reaches back to it. */

@@ -49,6 +49,9 @@ final class FailureStats {
         private ProbeCounts window = ProbeCounts.NONE;
         private ProbeCounts halfHour = ProbeCounts.NONE;
         private ProbeCounts fresh = ProbeCounts.NONE;
+        /** The same with the runs of failures that were no outage of the target. */
+        private ProbeCounts freshWithRuns = ProbeCounts.NONE;
+
         private final List<ProbeHistory> histories = new ArrayList<>(1);
         private double factors;
         private int factorCount;
@@ -98,10 +101,6 @@ final class FailureStats {
     private final Sum last = new Sum();
     private final Sum present = new Sum();
     private final Sum window = new Sum();
-    private final Sum fresh = new Sum();
-    /** The same with the runs of failures that were no outage of the target. */
-    private final Sum freshWithRuns = new Sum();
-
     private final Sum halfHour = new Sum();
 
     /**
@@ -155,10 +154,10 @@ final class FailureStats {
             last.add(newest);
             present.add(checkState.newest(presentProbes));
             ProbeCounts sinceOutage = checkState.newestSinceOutage(memory, detect.fall());
-            fresh.add(sinceOutage);
             network.fresh = network.fresh.plus(sinceOutage);
             if (sinceOutage.probes() > 0) {
-                freshWithRuns.add(checkState.newest(Math.min(memory, afterOutage.probes())));
+                network.freshWithRuns =
+                        network.freshWithRuns.plus(checkState.newest(Math.min(memory, afterOutage.probes())));
             }
             if (newest.probes() > 0 && checkState.latency().samples() > 0) {
                 network.add(checkState.latency());
@@ -254,18 +253,26 @@ final class FailureStats {
         if (lasting.ratio() >= Evidence.CLEAN_FLOOR) {
             lasting = capped(trim, worstFirst(newest(minutesSinceFault())));
         }
+        // During a brownout, short runs of failures are part of it. Without them it would seem to be over.
+        boolean brownout = lasting.exceeds(Evidence.CLEAN_FLOOR, BROWNOUT_ALPHA);
+        List<ProbeCounts> fresh = worstFirst(network -> brownout ? network.freshWithRuns : network.fresh);
         return new Evidence(
                 last.counts(),
                 present.counts(),
                 window.counts(),
-                // During a brownout, short runs of failures are part of it. Without them it would seem to be over.
-                (lasting.exceeds(Evidence.CLEAN_FLOOR, BROWNOUT_ALPHA) ? freshWithRuns : fresh).counts(),
+                trimmed(0, fresh),
                 halfHour.counts(),
                 lasting,
                 baseline,
                 median(network -> network.factors / network.factorCount),
                 (int) Math.round(median(network -> network.millis / network.millisCount)),
-                window.failed == 0 ? Collections.emptySortedMap() : failingNetworks());
+                window.failed == 0 ? Collections.emptySortedMap() : failingNetworks(),
+                capped(trim, fresh));
+    }
+
+    /** The probes of the window, with outages. The {@code trim} worst networks count as no worse than the next. */
+    ProbeCounts cappedWindow(int trim) {
+        return capped(trim, worstFirst(newest(windowMinutes)));
     }
 
     private SortedMap<Network, ProbeCounts> failingNetworks() {

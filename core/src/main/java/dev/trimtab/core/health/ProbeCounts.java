@@ -29,6 +29,11 @@ public record ProbeCounts(int probes, int failed) {
         return new ProbeCounts(probes + other.probes, failed + other.failed);
     }
 
+    /** False without probes. */
+    public boolean allFailed() {
+        return probes > 0 && failed == probes;
+    }
+
     /** Failed part of the probes; 0 without probes. */
     public double ratio() {
         return probes == 0 ? 0 : (double) failed / probes;

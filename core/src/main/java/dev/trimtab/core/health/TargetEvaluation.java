@@ -299,10 +299,13 @@ final class TargetEvaluation {
                                 || evidence.window().exceeds(evidence.cleanLimit(), CheckHealth.ALPHA)));
     }
 
-    /** Whether the probes of the window exceed the clean limit, whatever the votes are now. */
+    /** Whether the probes of the window exceed the clean limit in a quorum of networks, whatever the votes are now. */
     boolean failsInWindow() {
         return known()
-                && (downOrPartlyFailing() || evidence.window().exceeds(evidence.cleanLimit(), CheckHealth.ALPHA));
+                && (downOrPartlyFailing()
+                        || failureStats
+                                .cappedWindow(quorum.networks() - 1)
+                                .exceeds(evidence.cleanLimit(), CheckHealth.ALPHA));
     }
 
     boolean dnsAtFault() {

@@ -1,5 +1,6 @@
 package dev.trimtab.core.plan;
 
+import dev.trimtab.core.health.Evidence;
 import dev.trimtab.core.health.ProbeCounts;
 import dev.trimtab.core.health.Verdict;
 import dev.trimtab.core.intervention.Intervention;
@@ -144,7 +145,7 @@ final class Departures {
                                         .findFirst()
                                         .map(
                                                 until -> keeps + " until " + until.truncatedTo(ChronoUnit.SECONDS)
-                                                        + " at the latest: another edge has errors too, and the origin may be their cause"))
+                                                        + " if its outage lasts: another edge has errors too, and the origin may be their cause"))
                         .or(() -> Optional.of(keeps + ": no other target is clearly better")));
     }
 
@@ -240,10 +241,17 @@ final class Departures {
                 && situation.reached(failing.downSince().plus(page.spec().sorryAfter()));
     }
 
-    /** A target may be UNHEALTHY while it still answers many requests. */
-    private static boolean failsNearlyAlways(Verdict failing) {
-        ProbeCounts present = failing.evidence().present();
-        return present.probes() == 0 || present.ratio() >= NEARLY_ALL;
+    /** A target may be UNHEALTHY while it still answers many requests. A few probes may hide that, so they count only for a new, complete outage. */
+    private boolean failsNearlyAlways(Verdict failing) {
+        boolean fillsWindow = situation.reached(
+                failing.downSince().plus(situation.name().detect().window()));
+        Evidence evidence = failing.evidence();
+        return nearlyAllFail(evidence.present())
+                && (nearlyAllFail(evidence.window()) || (evidence.present().allFailed() && !fillsWindow));
+    }
+
+    private static boolean nearlyAllFail(ProbeCounts probes) {
+        return probes.probes() == 0 || probes.ratio() >= NEARLY_ALL;
     }
 
     /** Whether a target that users could go to is not proven to work yet. */
@@ -320,7 +328,7 @@ final class Departures {
 
     /** Which of the healthy edges that users have left may take users of a full target. */
     enum Recovered {
-        /** All of them: otherwise other users have to stay on a failing target or a sorry page. */
+        /** All that a failover may use: otherwise other users have to stay on a failing target or a sorry page. */
         ANY,
         /** Those that have worked for a while, while returns are open. None with manual failback. */
         ALLOWED,
@@ -339,12 +347,13 @@ final class Departures {
                 && !to.sorryPage()
                 && to.healthy()
                 && situation.reached(mayReturnFrom(to))
-                && (recovered == Recovered.ANY
-                        ? betterThanFailing(to)
-                        : to.in() || (approved && to.returns().open() && (to.rested() || worksAgain(to)))));
+                && (to.in()
+                        || (recovered == Recovered.ANY
+                                ? betterThanFailing(to)
+                                : approved && to.returns().open() && (to.rested() || worksAgain(to)))));
     }
 
-    /** Otherwise users of a failing target would reach it through a full one, without proof and in many small writes. */
+    /** Whether users of the failing targets could go there directly. They must not reach it through a full target without proof. */
     private boolean betterThanFailing(Target to) {
         return targets()
                 .filter(from -> from.unhealthy() && from.heldBp() > 0)

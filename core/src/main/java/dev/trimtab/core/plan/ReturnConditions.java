@@ -81,10 +81,10 @@ final class ReturnConditions {
     /** Whether users are leaving a partly failing CDN in steps. A return between these steps would move the same users again. */
     private boolean reliefUnderWay() {
         return situation
-                        .probed(target.region())
-                        .anyMatch(other -> other.is(Verdict.State.DEGRADED)
-                                && other.state() instanceof TargetState.Eased last
-                                && situation.justStepped(last.steppedAt()));
+                .probed(target.region())
+                .anyMatch(other -> other.is(Verdict.State.DEGRADED)
+                        && other.state() instanceof TargetState.Eased last
+                        && situation.justStepped(last.steppedAt()));
     }
 
     /** Whether the window for returns is open, and no freeze holds them. */
@@ -129,7 +129,7 @@ final class ReturnConditions {
     /** Whether more requests fail than normal (5 × baseline, at least 1 %), with this probability of an error. */
     private boolean fails(double alpha) {
         Evidence evidence = target.verdict().evidence();
-        return evidence.fresh().exceeds(evidence.cleanLimit(), alpha);
+        return evidence.freshTrimmed().exceeds(evidence.cleanLimit(), alpha);
     }
 
     /** Whether part of the requests fails at every other target that serves users, and fewer would fail at this one. */

@@ -20,7 +20,9 @@ import java.util.stream.Stream;
 
 /**
  * Decides whether moving users from one target to another helps. A failover needs a target that is clearly better over
- * the last probes. A partial move needs a gain that is certain enough over 30 minutes.
+ * the last probes. A partial move needs a gain that is certain enough over 30 minutes. {@link Evidence} describes the periods.
+ *
+ * <p>The errors of the destination count in full, also those of a single network: that network's users would get them.
  */
 public final class TargetComparison {
     /** Minimum reduction of failed requests for a partial move. */
@@ -89,9 +91,11 @@ public final class TargetComparison {
      * probes of {@code from} pass, or one network cannot reach {@code to}.
      */
     private static boolean servesWhatFails(Verdict from, Verdict to) {
+        boolean everywhere = from.evidence().last().allFailed()
+                || to.proof().after(from.target().cdn()).lasting() == from.reporting();
         boolean fewErrors = to.state() == Verdict.State.DEGRADED
                 && halfAsOften(from.evidence().present(), to.evidence().present())
-                && (from.evidence().last().ratio() == 1 || !mayShareFault(from, to));
+                && (everywhere || !mayShareFault(from, to));
         return to.proof().coversLastingFault(from.target().cdn()) && (to.state() == Verdict.State.HEALTHY || fewErrors);
     }
 
@@ -161,7 +165,7 @@ public final class TargetComparison {
             return false;
         }
         // All probes fail here and none there. That is clear, even with few probes from a single network.
-        if (left.failed() == left.probes() && taken.failed() == 0) {
+        if (left.allFailed() && taken.failed() == 0) {
             return true;
         }
         // Without failures in the last probes, the longer period decides. A vantage with a cached address does not
@@ -184,7 +188,7 @@ public final class TargetComparison {
     }
 
     /**
-     * Whether {@code from} is dead, or fails so much more often that chance cannot explain it. A sudden fault shows in the last
+     * Whether {@code from} fails so much more often that chance cannot explain it. A sudden fault shows in the last
      * probes first, a small one only in the longer periods.
      */
     private static boolean beyondChance(Verdict from, Verdict to) {
@@ -192,9 +196,9 @@ public final class TargetComparison {
         Evidence taken = to.evidence();
         // An outage that is over does not count against a target.
         boolean recovered = to.state() == Verdict.State.HEALTHY && taken.presentContainsOutage();
-        return left.present().ratio() == 1
-                || (recovered && left.last().ratio() == 1 && taken.fresh().failed() == 0)
-                || farAbove(left.last(), recovered ? taken.fresh() : taken.present())
+        ProbeCounts newest = recovered ? taken.fresh() : taken.present();
+        return (left.last().allFailed() && newest.failed() == 0)
+                || farAbove(left.last(), newest)
                 || farAbove(left.present(), taken.present())
                 || farAbove(left.window(), taken.window())
                 || (farAbove(left.halfHour(), taken.halfHour()) && farAbove(left.trimmed(), taken.halfHour()));

@@ -352,4 +352,26 @@ class AttributionTest {
                 3);
         assertThat(scene.of(A).reason()).contains("all 3 targets fail at once: ");
     }
+
+    @Test
+    void a_fault_of_one_network_at_the_other_edge_does_not_blame_the_origin() {
+        after(
+                (vantage, cdn, kind) -> Scene.Fault.of(
+                        through(kind) && (cdn.equals(Scene.A) || (cdn.equals(Scene.B) && vantage == 0)) ? 1 : 0,
+                        FailureClass.STATUS),
+                5);
+
+        assertThat(scene.state(Scene.A)).isEqualTo(Verdict.State.UNHEALTHY);
+    }
+
+    @Test
+    void errors_of_one_network_do_not_count_against_a_return() {
+        after(
+                (vantage, cdn, kind) ->
+                        Scene.Fault.of(cdn.equals(Scene.A) && vantage == 0 ? 0.2 : 0, FailureClass.STATUS),
+                10);
+
+        assertThat(scene.of(Scene.A).evidence().fresh().failed()).isPositive();
+        assertThat(scene.of(Scene.A).evidence().freshTrimmed().failed()).isZero();
+    }
 }

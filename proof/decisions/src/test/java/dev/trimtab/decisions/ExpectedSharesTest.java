@@ -75,6 +75,20 @@ class ExpectedSharesTest {
                 """.formatted(failback))).containsEntry("b", share);
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {1, 3})
+    void cdns_that_answer_three_requests_of_ten_are_better_than_a_sorry_page(int seed) {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50
+                static s
+                5m fail a 70%% *
+                5m fail b 70%% *
+                seed %d
+                end 25m
+                """.formatted(seed))).doesNotContainKey("s");
+    }
+
     private static Map<String, Integer> lastShares(String text) {
         return Judge.run(CaseText.read("region default 100%\n" + text))
                 .shares()

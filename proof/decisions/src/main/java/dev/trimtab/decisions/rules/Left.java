@@ -45,6 +45,6 @@ final class Left {
                 .filter(cdn -> now.load(cdn, now.split()) > 0.9 * now.limit(cdn))
                 .flatMap(cdn -> now.regions().stream().filter(other -> now.gained(other, cdn) > 0))
                 .anyMatch(other -> now.losers(other).stream()
-                        .anyMatch(cdn -> now.isSorryPage(cdn) || now.failing(other, cdn) > 0));
+                        .anyMatch(cdn -> now.isSorryPage(cdn) || now.failing(other, cdn) >= Situation.MANY));
     }
 }

@@ -40,7 +40,7 @@ final class Situation {
     private static final int SHORT = 20;
 
     /** A smaller part of failing requests may go unnoticed. */
-    private static final double MANY = 0.2;
+    static final double MANY = 0.2;
 
     private final String provider;
     private final Set<String> refused = new HashSet<>();
