@@ -124,7 +124,8 @@ TIMES ?= 3
 soak: ## probe misbehaving servers for ten minutes and check memory and timing; last lines are JSON
 	@$(MVN) -q -pl agent -am -Dtest=FaultyServersSoakIT -Dsurefire.failIfNoSpecifiedTests=false -Dtrimtab.soak=PT10M test
 
-DECIDE = "$$(bin/find-jdk)/bin/java" @bin/jvm-options -Xms2g -Xmx2g -XX:MarkSweepDeadRatio=0 -Dseconds=6 \
+# Rounds chosen with BENCH run longer, because no earlier ones have let the JVM compile the code.
+DECIDE = "$$(bin/find-jdk)/bin/java" @bin/jvm-options -Xms2g -Xmx2g -XX:MarkSweepDeadRatio=0 -Dseconds=$(if $(BENCH),30,6) \
   -cp "$$(cat proof/bench/target/classpath):proof/bench/target/classes" dev.trimtab.bench.DecideMain
 
 bench-decide: ## measure time and heap of the control loop with up to 100 000 names and 30 agents (4 minutes); NAMES=n AGENTS=n selects one size
