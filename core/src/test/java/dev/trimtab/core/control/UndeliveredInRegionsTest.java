@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -74,6 +75,18 @@ class UndeliveredInRegionsTest {
         acceptsWrites();
 
         assertThat(served(EU).of(A)).isEqualTo(Shares.WHOLE);
+        assertThat(served(RegionId.DEFAULT).of(A)).isEqualTo(5_000);
+    }
+
+    @Test
+    void a_refused_failover_in_two_regions_is_written_only_where_the_fault_lasts() {
+        world.provider.condition(Condition.READ_ONLY);
+        fails(A, Stream.concat(IN_EU.stream(), ELSEWHERE.stream()).toList());
+        recovers(A, ELSEWHERE);
+
+        acceptsWrites();
+
+        assertThat(served(EU).of(A)).isZero();
         assertThat(served(RegionId.DEFAULT).of(A)).isEqualTo(5_000);
     }
 
