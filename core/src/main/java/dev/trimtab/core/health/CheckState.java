@@ -38,6 +38,9 @@ record CheckState(
     private static final int SECONDS_A_MINUTE = 60;
     private static final Duration PRESENT = Duration.ofMinutes(2);
 
+    /** A partial fault hardly ever causes so many equal results in a row in several networks at once. */
+    static final int LASTING_PROBES = 5;
+
     static CheckState start(Instant now) {
         CheckHealth nothing = CheckHealth.unknown(now, "no probe yet");
         return new CheckState(
@@ -201,6 +204,16 @@ record CheckState(
         return newest(memory, Math.min(probes, remembered));
     }
 
+    /** Whether it is unhealthy, and its last {@value #LASTING_PROBES} probes failed. */
+    boolean keepsFailing() {
+        return state() == HealthState.UNHEALTHY && newest(LASTING_PROBES).failed() == LASTING_PROBES;
+    }
+
+    /** How many of the newest probes passed without a failure between them. */
+    int passedInARow() {
+        return Math.min(remembered, Integer.numberOfTrailingZeros(memory));
+    }
+
     private static ProbeCounts newest(int memory, int probes) {
         int failures = probes >= Integer.SIZE ? memory : memory & ((1 << probes) - 1);
         return new ProbeCounts(probes, Integer.bitCount(failures));
@@ -212,10 +225,10 @@ record CheckState(
         return Math.clamp(wanted, CheckHealth.MEMORY_PROBES, CheckTally.MEMORY_PROBES);
     }
 
-    /** How many probes a check makes in two minutes, but at least two and at most ten. */
+    /** How many probes a check makes in two minutes, but at least {@value #LASTING_PROBES} and at most ten. */
     static int present(DetectSpec detect) {
         long wanted = PRESENT.toMillis() / Math.max(1, detect.interval().toMillis());
-        return Math.clamp(wanted, 2, CheckHealth.MEMORY_PROBES);
+        return Math.clamp(wanted, LASTING_PROBES, CheckHealth.MEMORY_PROBES);
     }
 
     /** The newest probes that ran after the last outage, up to this number. */

@@ -9,7 +9,7 @@ import java.util.SortedMap;
  * path count.
  *
  * @param last the two newest probes of every check
- * @param present the probes of the last two minutes: at least two of every check, at most ten
+ * @param present the probes of the last two minutes: at least five of every check, at most ten
  * @param window the probes within {@code detect.window}
  * @param fresh the newest probes of every check, up to {@code detect.window}, that ran after its last outage. During a
  *     brownout, only an outage of the whole target counts as one
@@ -22,6 +22,8 @@ import java.util.SortedMap;
  * @param failingNetworks the probes within {@code detect.window} of each network in which more fail than random errors
  *     explain, and still do
  * @param freshTrimmed {@code fresh}, with the worst networks counted as in {@code trimmed}
+ * @param passedInARow the newest probes, as many of every check, among which none failed
+ * @param servesAPage whether some page keeps passing in a quorum of networks, and in most of them, whatever else fails
  */
 public record Evidence(
         ProbeCounts last,
@@ -34,7 +36,9 @@ public record Evidence(
         double latencyFactor,
         int typicalMillis,
         SortedMap<Network, ProbeCounts> failingNetworks,
-        ProbeCounts freshTrimmed) {
+        ProbeCounts freshTrimmed,
+        int passedInARow,
+        boolean servesAPage) {
     /** Baseline of a target without history. */
     public static final double BASELINE_START = 0.002;
 
@@ -55,7 +59,7 @@ public record Evidence(
             0,
             0);
 
-    /** Without failures in single networks. */
+    /** Without numbers of single networks or pages. */
     public Evidence(
             ProbeCounts last,
             ProbeCounts present,
@@ -77,7 +81,9 @@ public record Evidence(
                 latencyFactor,
                 typicalMillis,
                 Collections.emptySortedMap(),
-                fresh);
+                fresh,
+                present.failed() == 0 ? present.probes() : 0,
+                false);
     }
 
     /** Whether an outage ended so recently that {@link #present} reaches back to it. */

@@ -53,6 +53,8 @@ final class FailureStats {
         private ProbeCounts freshWithRuns = ProbeCounts.NONE;
 
         private final List<ProbeHistory> histories = new ArrayList<>(1);
+        private boolean reports;
+        private boolean servesAPage;
         private double factors;
         private int factorCount;
         private double millis;
@@ -102,6 +104,9 @@ final class FailureStats {
     private final Sum present = new Sum();
     private final Sum window = new Sum();
     private final Sum halfHour = new Sum();
+    private int reportingChecks;
+    /** The fewest of any check. */
+    private int passedInARow = Integer.MAX_VALUE;
 
     /**
      * @param outageMinute the newest minute in which the target was down. Probes up to then prove that outage, and no
@@ -152,6 +157,12 @@ final class FailureStats {
         if (!checkState.stale(detect, now)) {
             ProbeCounts newest = checkState.newest(2);
             last.add(newest);
+            if (newest.probes() > 0) {
+                reportingChecks++;
+                passedInARow = Math.min(passedInARow, checkState.passedInARow());
+                network.reports = true;
+                network.servesAPage |= check.servesPage();
+            }
             present.add(checkState.newest(presentProbes));
             ProbeCounts sinceOutage = checkState.newestSinceOutage(memory, detect.fall());
             network.fresh = network.fresh.plus(sinceOutage);
@@ -267,7 +278,19 @@ final class FailureStats {
                 median(network -> network.factors / network.factorCount),
                 (int) Math.round(median(network -> network.millis / network.millisCount)),
                 window.failed == 0 ? Collections.emptySortedMap() : failingNetworks(),
-                capped(trim, fresh));
+                capped(trim, fresh),
+                reportingChecks * passedInARow,
+                servesAPage(trim));
+    }
+
+    private boolean servesAPage(int trim) {
+        int reporting = 0;
+        int served = 0;
+        for (NetworkCounts network : networks) {
+            reporting += network.reports ? 1 : 0;
+            served += network.servesAPage ? 1 : 0;
+        }
+        return served > trim && served * 2 > reporting;
     }
 
     /** The probes of the window, with outages. The {@code trim} worst networks count as no worse than the next. */

@@ -91,6 +91,9 @@ final class FaultAttributor {
     }
 
     private Finding edge(TargetEvaluation edge) {
+        if (edges.stream().anyMatch(edge::servesLessThan)) {
+            return new Finding(edge.state(), Attribution.EDGE, "it serves no page, and another edge serves some");
+        }
         if (originAtFault(edge) && !hasOwnOutage(edge)) {
             if (edge.state().usable() && edges.stream().anyMatch(this::hasOwnOutage)) {
                 // It stays usable, because it serves the users of the other edge better.
@@ -139,17 +142,18 @@ final class FaultAttributor {
 
     /** Whether an edge is down, and certainly fails more than twice as often as another with the same origin. */
     private boolean hasOwnOutage(TargetEvaluation edge) {
-        Evidence own = edge.evidence();
-        return edge.state() == Verdict.State.UNHEALTHY
-                && own.last().failed() == own.last().probes()
-                && own.present().ratio() >= STILL_FAILING_RATIO
+        if (edge.state() != Verdict.State.UNHEALTHY || !edge.worstRequest(2).allFailed()) {
+            return false;
+        }
+        ProbeCounts own = edge.worstRequest();
+        return own.ratio() >= STILL_FAILING_RATIO
                 && edges.stream()
                         .filter(other -> other.state().usable())
-                        .map(TargetEvaluation::evidence)
                         .mapToDouble(other -> 2
                                 * Math.max(
-                                        other.present().ratio(), other.window().ratio()))
-                        .anyMatch(twice -> twice < 1 && own.present().exceeds(twice, OWN_FAULT_ALPHA));
+                                        other.worstRequest().ratio(),
+                                        other.evidence().window().ratio()))
+                        .anyMatch(twice -> twice < 1 && own.exceeds(twice, OWN_FAULT_ALPHA));
     }
 
     private boolean onlyCacheMissesFail() {

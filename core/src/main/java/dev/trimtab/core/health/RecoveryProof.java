@@ -35,23 +35,19 @@ public record RecoveryProof(int needed, SortedMap<CdnId, Networks> after) {
      *
      * @param passed in which the target passed a probe that started after the other target began to fail
      * @param failing in which the other target fails
-     * @param lasting those of {@code passed} in which a check of the other target has failed {@value #LASTING_PROBES} times
-     *     in a row, and still fails
+     * @param lasting those of {@code passed} in which a check of the other target keeps failing
+     * @param somePages whether the target is down too, but serves some pages while the other one serves none
      */
-    public record Networks(int passed, int failing, int lasting) {
-        static final Networks NONE = new Networks(0, 0, 0);
-
-        /** A partial fault hardly ever causes such a run in several networks at once. */
-        static final int LASTING_PROBES = 5;
+    public record Networks(int passed, int failing, int lasting, boolean somePages) {
+        static final Networks NONE = new Networks(0, 0, 0, false);
 
         /**
          * Counts the networks in which a target fails. A network counts as passed when, at one of its vantages,
          * everything that fails at the failing target passes at the other one.
-         *
-         * @param failing checks of the failing target, ordered by vantage
-         * @param target the other target
          */
-        static Networks of(List<CheckView> failing, CdnId target) {
+        static Networks of(TargetEvaluation down, TargetEvaluation target) {
+            // They are ordered by vantage.
+            List<CheckView> failing = down.checks();
             BitSet passed = new BitSet();
             BitSet all = new BitSet();
             BitSet lasting = new BitSet();
@@ -62,8 +58,8 @@ public record RecoveryProof(int needed, SortedMap<CdnId, Networks> after) {
                 if ((one.kind().userPath() || one.kind().queriesDns())
                         && one.checkState().state() == HealthState.UNHEALTHY) {
                     anyFails = true;
-                    allPass &= one.vantageState().passesAt(one.position(), target);
-                    if (one.checkState().newest(LASTING_PROBES).failed() == LASTING_PROBES) {
+                    allPass &= one.vantageState().passesAt(one.position(), target.cdn());
+                    if (one.checkState().keepsFailing()) {
                         lasting.set(one.network());
                     }
                 }
@@ -77,7 +73,8 @@ public record RecoveryProof(int needed, SortedMap<CdnId, Networks> after) {
                 }
             }
             lasting.and(passed);
-            return new Networks(passed.cardinality(), all.cardinality(), lasting.cardinality());
+            return new Networks(
+                    passed.cardinality(), all.cardinality(), lasting.cardinality(), down.servesLessThan(target));
         }
     }
 

@@ -1,8 +1,11 @@
 package dev.trimtab.core.health;
 
 import dev.trimtab.core.name.CdnId;
+import dev.trimtab.core.name.HostName;
 import dev.trimtab.core.name.Network;
 import dev.trimtab.core.name.ProbeId;
+import dev.trimtab.core.observe.CheckId;
+import dev.trimtab.core.spec.AddressFamily;
 import dev.trimtab.core.spec.CdnKind;
 import dev.trimtab.core.spec.CdnSpec;
 import dev.trimtab.core.spec.DetectSpec;
@@ -13,14 +16,17 @@ import dev.trimtab.core.spec.QuorumSpec;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /**
  * Evaluates one target in one region, from the {@link CheckHealth} of each of its checks. {@link NameHealth} decides in two
@@ -64,6 +70,7 @@ final class TargetEvaluation {
     private final List<CheckView> counted;
 
     private final QuorumSpec quorum;
+    private final int presentProbes;
     /** Networks that get a challenge page. */
     private final int challengedNetworks;
 
@@ -83,6 +90,7 @@ final class TargetEvaluation {
         this.cdn = cdn;
         this.checks = checks;
         this.quorum = name.quorum();
+        this.presentProbes = CheckState.present(name.detect());
         List<Vote> all = votes(checks);
         List<Vote> challenged = new ArrayList<>(0);
         for (Vote vote : all) {
@@ -306,6 +314,56 @@ final class TargetEvaluation {
                         || failureStats
                                 .cappedWindow(quorum.networks() - 1)
                                 .exceeds(evidence.cleanLimit(), CheckHealth.ALPHA));
+    }
+
+    /**
+     * Whether both are down, but this one serves no page at all, and the other one is an edge that has served one since. One
+     * broken page, host or IP version makes every CDN unhealthy. That must not keep users on a CDN that fails completely.
+     */
+    boolean servesLessThan(TargetEvaluation other) {
+        boolean bothDown = state == Verdict.State.UNHEALTHY && other.state == Verdict.State.UNHEALTHY;
+        if (!bothDown
+                || evidence.servesAPage()
+                || !other.edge()
+                || !other.evidence.servesAPage()
+                || other.nameUnresolvable) {
+            return false;
+        }
+        long networks =
+                counted.stream()
+                        .filter(CheckView::page)
+                        .collect(Collectors.groupingBy(CheckView::network))
+                        .values()
+                        .stream()
+                        .filter(pages -> pages.stream()
+                                .allMatch(page -> page.checkState().keepsFailing()))
+                        .filter(pages -> pages.stream()
+                                .anyMatch(page -> page.vantageState().passesAt(page.position(), other.cdn())))
+                        .count();
+        return networks >= quorum.networks() && networks * 2 >= quorumResult.reporting();
+    }
+
+    /** The newest probes of the request that fails most often, summed over the vantages. Other requests would dilute them. */
+    ProbeCounts worstRequest(int newest) {
+        record Request(HostName host, ProbeId probe, AddressFamily family) {}
+        Map<Request, ProbeCounts> byRequest = new LinkedHashMap<>();
+        for (CheckView one : counted) {
+            CheckId check = one.check();
+            if (one.kind().userPath() && one.checkState().state() != HealthState.UNKNOWN) {
+                byRequest.merge(
+                        new Request(check.host(), check.probe(), check.family()),
+                        one.checkState().newest(newest),
+                        ProbeCounts::plus);
+            }
+        }
+        return byRequest.values().stream()
+                .max(Comparator.comparingDouble(ProbeCounts::ratio).thenComparingInt(ProbeCounts::probes))
+                .orElse(ProbeCounts.NONE);
+    }
+
+    /** The same in the period of {@link Evidence#present}. */
+    ProbeCounts worstRequest() {
+        return worstRequest(presentProbes);
     }
 
     boolean dnsAtFault() {

@@ -159,27 +159,42 @@ final class GoalMoves {
             full = full.with(limit);
         }
         Plan best = plan;
-        for (int more = situation.oneAnswer() ? 10 : 0; more <= 10 && excess(exceeded, best) > 0; more++) {
-            TreeMap<TargetStates.Key, Allocation.Users> leaving = new TreeMap<>();
-            for (CapacityLimits.Limit limit : exceeded) {
-                double part = Math.min(1, limits.excess(limit, plan) + more / 10.0);
-                for (RegionId region : limit.regions()) {
-                    int users = (int) Math.ceil(plan.in(region).of(limit.cdn()) * part);
-                    leaving.merge(
-                            new TargetStates.Key(region, limit.cdn()),
-                            new Allocation.Users(
-                                    region, Optional.of(limit.cdn()), users, elsewhere(full, region, limit, recovered)),
-                            (one, other) -> one.bp() > other.bp() ? one : other);
-                }
-            }
-            Allocation allocation = new Allocation(situation, limits, plan);
-            allocation.move(List.copyOf(leaving.values()));
-            Plan next = allocation.plan();
+        int enough = 0;
+        // Where one region has no room, the others give up more. The least percentage that does it: by tens, then
+        // exactly.
+        for (int more = situation.oneAnswer() ? 100 : 0; more <= 100 && excess(exceeded, best) > 0; more += 10) {
+            Plan next = relieved(full, plan, recovered, more);
             if (excess(exceeded, next) < excess(exceeded, best)) {
                 best = next;
+                enough = more;
+            }
+        }
+        for (int more = enough - 9; more > 0 && more < enough && !situation.oneAnswer(); more++) {
+            Plan next = relieved(full, plan, recovered, more);
+            if (excess(exceeded, next) <= excess(exceeded, best)) {
+                return next;
             }
         }
         return best;
+    }
+
+    /** In every region, full targets give up their excess and this percentage of their users. */
+    private Plan relieved(Refused full, Plan plan, Recovered recovered, int more) {
+        TreeMap<TargetStates.Key, Allocation.Users> leaving = new TreeMap<>();
+        for (CapacityLimits.Limit limit : limits.exceeded(plan)) {
+            double part = Math.min(1, limits.excess(limit, plan) + more / 100.0);
+            for (RegionId region : limit.regions()) {
+                int users = (int) Math.ceil(plan.in(region).of(limit.cdn()) * part);
+                leaving.merge(
+                        new TargetStates.Key(region, limit.cdn()),
+                        new Allocation.Users(
+                                region, Optional.of(limit.cdn()), users, elsewhere(full, region, limit, recovered)),
+                        (one, other) -> one.bp() > other.bp() ? one : other);
+            }
+        }
+        Allocation allocation = new Allocation(situation, limits, plan);
+        allocation.move(List.copyOf(leaving.values()));
+        return allocation.plan();
     }
 
     private double excess(List<CapacityLimits.Limit> exceeded, Plan plan) {
@@ -211,11 +226,21 @@ final class GoalMoves {
 
     /** The largest share of a target without a return. A standby gets more only in a failover. */
     private int mayGain(Target to) {
-        if (!to.in() || !to.healthy() || signal(to).isPresent()) {
+        if (!to.in() || !to.healthy() || signal(to).isPresent() || passedOver(to)) {
             return 0;
         }
         return Math.min(
                 trustedBp(to), to.weight() > 0 ? Shares.WHOLE : to.spec().warmBp());
+    }
+
+    /** Whether users of a failing target went to an origin, because this edge is not clearly better than that target. */
+    private boolean passedOver(Target to) {
+        return situation.probed(to.region()).anyMatch(origin -> !origin.edge() && origin.standsIn())
+                && situation
+                        .probed(to.region())
+                        .anyMatch(left -> left.unhealthy()
+                                && left.weight() > 0
+                                && !TargetComparison.clearlyBetter(left.verdict(), to.verdict()));
     }
 
     /** Why signals keep a target in use from getting more users. */
@@ -267,9 +292,26 @@ final class GoalMoves {
     }
 
     /**
-     * The users of CDNs that are no longer targets leave when all others have been probed and have capacity, and when another
-     * one works in each region: they may be on the last one that does. A region without any reports does not delay this, nor
-     * does capacity that will never be there.
+     * Whether users of a CDN that is no longer a target have no other one that works. Any write would send them to a failing
+     * target, so only failovers and operators may write.
+     */
+    boolean removedIsLast() {
+        List<RegionId> regions = situation.regions().stream()
+                .filter(region -> !situation
+                        .removed(situation.current().orElseThrow().in(region))
+                        .isEmpty())
+                .filter(region -> !withoutReports(region)
+                        && new Departures(situation, region, Refused.NOTHING)
+                                .forRemoved()
+                                .isEmpty())
+                .toList();
+        regions.forEach(region -> noteRemoved(situation.published(), region, "until another target works"));
+        return !regions.isEmpty();
+    }
+
+    /**
+     * The users of CDNs that are no longer targets leave when all others have been probed and have capacity. A region without any
+     * reports does not delay this, nor does capacity that will never be there.
      */
     private Optional<Proposal> removed(Plan same, Plan without) {
         boolean allSilent = situation.regions().stream().allMatch(this::withoutReports);
@@ -280,14 +322,7 @@ final class GoalMoves {
             }
             Optional<Target> unknown = situation.withoutVerdict(region);
             unknown.ifPresent(target -> noteRemoved(same, region, "until " + target + " has a verdict"));
-            boolean last = !situation.removed(same.in(region)).isEmpty()
-                    && new Departures(situation, region, Refused.NOTHING)
-                            .forRemoved()
-                            .isEmpty();
-            if (last) {
-                noteRemoved(same, region, "until another target works");
-            }
-            waits |= unknown.isPresent() || last;
+            waits |= unknown.isPresent();
         }
         if (waits) {
             return Optional.empty();

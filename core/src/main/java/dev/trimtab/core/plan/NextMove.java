@@ -36,7 +36,7 @@ public final class NextMove {
 
     /**
      * Whether planning gives the same result as in an earlier situation, in which it moved nothing. So it does while users are
-     * on healthy targets, the others fail or are drained, and only the numbers of probes have changed: these decide only about
+     * on healthy edges, the others fail or are drained, and only the numbers of probes have changed: these decide only about
      * targets that have users and fail, or that users may return to.
      */
     @SuppressWarnings("ReferenceEquality") // an equal but different configuration only costs one more plan
@@ -53,7 +53,9 @@ public final class NextMove {
     }
 
     private static boolean numbersDecideNothing(Target target) {
-        return target.leaving() ? target.heldBp() == 0 : target.in() && target.healthy();
+        return target.leaving()
+                ? target.heldBp() == 0
+                : target.in() && target.healthy() && (target.edge() || !target.standsIn());
     }
 
     private static boolean steady(Target target) {

@@ -193,6 +193,9 @@ public final class Planner {
         if ((why == Why.FIRST) != situation.current().isEmpty()) {
             return Optional.empty();
         }
+        if (why.compareTo(Why.OPERATOR) > 0 && towardsGoal.removedIsLast()) {
+            return Optional.empty();
+        }
         Optional<Proposal> proposed = switch (why) {
             case FIRST -> first(refused);
             case FAILOVER ->

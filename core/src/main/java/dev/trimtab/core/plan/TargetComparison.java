@@ -99,6 +99,18 @@ public final class TargetComparison {
         return to.proof().coversLastingFault(from.target().cdn()) && (to.state() == Verdict.State.HEALTHY || fewErrors);
     }
 
+    /** Whether a target fails, but is better than no page at all. */
+    public static boolean servesSomePages(Verdict target) {
+        return target.state().fails()
+                && target.evidence().servesAPage()
+                && target.attribution() != Attribution.TARGET_DNS;
+    }
+
+    /** Whether {@code to} fails too, but is proven to serve some pages while {@code from} serves none. */
+    static boolean servesMorePages(Verdict from, Verdict to) {
+        return servesSomePages(to) && to.proof().after(from.target().cdn()).somePages();
+    }
+
     /** Whether {@code to} looks clearly better but is not proven to work yet. The next probes decide. */
     static boolean unproven(Verdict from, Verdict to) {
         return !to.proof().covers(from.target().cdn()) && looksBetter(from, to);
@@ -232,7 +244,7 @@ public final class TargetComparison {
     /** Whether too many probes in a row have passed for the fault that the longer periods still show. */
     private static boolean justEnded(Evidence evidence) {
         double before = Math.max(evidence.fresh().ratio(), evidence.trimmed().ratio());
-        return evidence.present().failed() == 0 && evidence.present().tailBelow(before) < JUST_ENDED;
+        return new ProbeCounts(evidence.passedInARow(), 0).tailBelow(before) < JUST_ENDED;
     }
 
     /** A slow answer is better than an error. A new fault shows in the present probes first, a small one in the longer period. */
