@@ -89,6 +89,35 @@ class ExpectedSharesTest {
                 """.formatted(seed))).doesNotContainKey("s");
     }
 
+    @ParameterizedTest
+    @CsvSource({"30, 1", "30, 3", "60, 1", "60, 2"})
+    void rare_probes_do_not_make_a_partial_fault_look_like_an_outage(int interval, int seed) {
+        assertThat(lastShares("""
+                settings default interval=%d
+                edge a weight=50
+                edge b weight=50
+                static s
+                5m fail a 60%% *
+                5m fail b 60%% *
+                seed %d
+                end 1h
+                """.formatted(interval, seed))).isEqualTo(Map.of("a", 5_000, "b", 5_000));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"page1", "page2"})
+    void users_do_not_move_between_two_cdns_that_each_lack_a_page(String page) {
+        assertThat(lastShares("""
+                settings default probes=2
+                edge a weight=50
+                edge b weight=50
+                static s
+                1m fail a 100%% * only=page1
+                1m fail b 100%% * only=%s
+                end 20m
+                """.formatted(page))).isEqualTo(Map.of("a", 5_000, "b", 5_000));
+    }
+
     private static Map<String, Integer> lastShares(String text) {
         return Judge.run(CaseText.read("region default 100%\n" + text))
                 .shares()

@@ -61,7 +61,7 @@ public record Case(Configuration configuration, List<Change> changes, List<CaseE
                 case Weight change -> old.with(change.cdn(), cdn -> cdn.withWeight(change.weight()));
                 case Capacity change -> old.with(change.cdn(), cdn -> cdn.withCapacity(change.percent()));
                 case Remove change -> old.without(change.cdn());
-                case Automation change -> old.with(old.settings().withAutomation(change.mode()));
+                case Automation change -> old.with(old.settings().with("automation", change.mode()));
             };
         }
     }

@@ -54,18 +54,26 @@ public final class CaseGenerator {
         List<String> names = random.chance(0.1)
                 ? List.of(Configuration.CHECKED, Configuration.CHECKED + 2)
                 : List.of(Configuration.CHECKED);
-        return new Configuration(settings(random), regions, cdns(random, regions), providers, names);
+        return new Configuration(probed(settings(random), seed), regions, cdns(random, regions), providers, names);
+    }
+
+    private static Settings probed(Settings settings, long seed) {
+        SeededRandom random = SeededRandom.of(seed, "probes");
+        return settings.with("networks", random.pick(List.of(3, 3, 3, 3, 3, 3, 4, 6)))
+                .with("probes", random.pick(List.of(1, 1, 1, 1, 2, 3)));
     }
 
     private static Settings settings(SeededRandom random) {
         Settings settings = random.chance(0.88) ? Settings.FAST : Settings.DEFAULT;
         if (random.chance(0.1)) {
-            return settings.withFailback("manual", 0, 0);
+            return settings.with("failback", "manual");
         }
         if (random.chance(0.08)) {
             // Long enough for one complete return.
             int from = random.between(5, 40);
-            return settings.withFailback("window", from, from + (int) settings.settles() / 60 + 10);
+            return settings.with("failback", "window")
+                    .with("windowFrom", from)
+                    .with("windowTo", from + (int) settings.settles() / 60 + 10);
         }
         return settings;
     }
@@ -136,6 +144,7 @@ public final class CaseGenerator {
             int until = Math.min(busy, t + (int) (SHORTEST * Math.pow(2, random.between(0.0, 6.0))));
             happen(t, until);
         }
+        narrowFaults();
         long end = busy + configuration.settings().settles() + 600;
         if (configuration.settings().failback().equals("window")) {
             end = Math.max(end, 60L * configuration.settings().windowTo());
@@ -217,8 +226,35 @@ public final class CaseGenerator {
         int lasts = until - t;
         for (int begins = t; begins < t + 2 * times * lasts && begins + lasts <= busy; begins += 2 * lasts) {
             faults.add(new Fault(cdn.name(), begins, begins + lasts));
-            events.add(new CaseEvent.Fail(begins, cdn.name(), ratio, where));
-            events.add(new CaseEvent.Fail(begins + lasts, cdn.name(), 0, where));
+            events.add(new CaseEvent.Fail(begins, cdn.name(), ratio, where, null));
+            events.add(new CaseEvent.Fail(begins + lasts, cdn.name(), 0, where, null));
+        }
+    }
+
+    /** Faults of one network or of one page, at one CDN or at all. They overlap the other faults. */
+    private void narrowFaults() {
+        if (random.chance(0.15)) {
+            failOnly(CaseEvent.Fail.ONE_NETWORK, random.pick(List.of(0.3, 1.0)));
+        }
+        if (configuration.settings().probes() > 1) {
+            configuration.settings().probeNames().stream()
+                    .filter(page -> random.chance(0.35))
+                    .forEach(page -> failOnly(page, 1));
+        }
+    }
+
+    private void failOnly(String requests, double ratio) {
+        int from = random.between(0, busy / 2);
+        int until = random.between(from + SHORTEST, busy);
+        List<String> where = where();
+        List<Cdn> probed = configuration.cdns().stream()
+                .filter(cdn -> cdn.kind() != Cdn.Kind.STATIC)
+                .toList();
+        // A network that reaches no CDN loses its vote, like a silent one.
+        boolean all = !requests.equals(CaseEvent.Fail.ONE_NETWORK) && random.chance(0.4);
+        for (Cdn cdn : all ? probed : List.of(random.pick(probed))) {
+            events.add(new CaseEvent.Fail(from, cdn.name(), ratio, where, requests));
+            events.add(new CaseEvent.Fail(until, cdn.name(), 0, where, requests));
         }
     }
 

@@ -1,7 +1,5 @@
 package dev.trimtab.decisions.cases;
 
-import com.fasterxml.jackson.core.type.TypeReference;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.trimtab.decisions.cases.Case.Change;
 import dev.trimtab.decisions.cases.Configuration.Provider;
 import dev.trimtab.decisions.cases.Configuration.Region;
@@ -31,11 +29,13 @@ import java.util.stream.Collectors;
  * 2m fail a 0% *
  * end 30m
  * }</pre>
+ *
+ * <p>{@code settings default networks=5 probes=2} changes {@link Settings}. {@code only=page2} at the end of a fault limits it to
+ * one probe, and {@code only=network} to the first network of a region.
  */
 public final class CaseText {
     private static final Pattern TIME = Pattern.compile("(?:(\\d+)h)?(?:(\\d+)m)?(?:(\\d+)s)?");
     private static final String EVERYWHERE = "*";
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     private Settings settings = Settings.DEFAULT;
     private final List<Region> regions = new ArrayList<>();
@@ -86,16 +86,12 @@ public final class CaseText {
     }
 
     private static Settings settings(String... words) {
-        Map<String, Object> values = values(words[1].equals("fast") ? Settings.FAST : Settings.DEFAULT);
+        Settings settings = words[1].equals("fast") ? Settings.FAST : Settings.DEFAULT;
         for (String word : List.of(words).subList(2, words.length)) {
             String[] pair = word.split("=", 2);
-            values.put(pair[0], pair[1]);
+            settings = settings.with(pair[0], pair[1]);
         }
-        return JSON.convertValue(values, Settings.class);
-    }
-
-    private static Map<String, Object> values(Settings settings) {
-        return JSON.convertValue(settings, new TypeReference<>() {});
+        return settings;
     }
 
     private static Cdn cdn(String... words) {
@@ -125,7 +121,12 @@ public final class CaseText {
             case "remove" -> changes.add(new Change.Remove(t, word.apply(1)));
             case "automation" -> changes.add(new Change.Automation(t, word.apply(1)));
             case "fail" ->
-                events.add(new CaseEvent.Fail(t, word.apply(1), percent(word.apply(2)) / 100.0, places(word.apply(3))));
+                events.add(new CaseEvent.Fail(
+                        t,
+                        word.apply(1),
+                        percent(word.apply(2)) / 100.0,
+                        places(word.apply(3)),
+                        words.size() > 4 ? only(word.apply(4)) : null));
             case "slow" ->
                 events.add(new CaseEvent.Slow(t, word.apply(1), percent(word.apply(2)) / 100.0, places(word.apply(3))));
             case "silent" -> events.add(new CaseEvent.Silence(t, places(word.apply(1)), true));
@@ -148,6 +149,15 @@ public final class CaseText {
             case "approve" -> events.add(new CaseEvent.Approve(t));
             default -> throw new IllegalArgumentException("unknown event " + words);
         }
+    }
+
+    private String only(String word) {
+        String requests = word.replaceFirst("^only=", "");
+        if (!requests.equals(CaseEvent.Fail.ONE_NETWORK)
+                && !settings.probeNames().contains(requests)) {
+            throw new IllegalArgumentException("unknown probe " + requests);
+        }
+        return requests;
     }
 
     private static int percent(String text) {
@@ -205,8 +215,8 @@ public final class CaseText {
 
     private static String line(Settings settings) {
         boolean fast = settings.holdDown() == Settings.FAST.holdDown();
-        Map<String, Object> usual = values(fast ? Settings.FAST : Settings.DEFAULT);
-        Map<String, Object> others = values(settings);
+        Map<String, Object> usual = (fast ? Settings.FAST : Settings.DEFAULT).values();
+        Map<String, Object> others = settings.values();
         others.entrySet().removeAll(usual.entrySet());
         return ("settings " + (fast ? "fast " : "default ") + join(others, "=").replace(',', ' ')).strip();
     }
@@ -249,7 +259,8 @@ public final class CaseText {
     public static String sentence(CaseEvent event) {
         return switch (event) {
             case CaseEvent.Fail fail ->
-                "fail " + fail.target() + " " + percent(fail.ratio()) + " " + places(fail.regions());
+                "fail " + fail.target() + " " + percent(fail.ratio()) + " " + places(fail.regions())
+                        + (fail.only() == null ? "" : " only=" + fail.only());
             case CaseEvent.Slow slow ->
                 "slow " + slow.target() + " " + percent(slow.times()) + " " + places(slow.regions());
             case CaseEvent.Silence silence -> (silence.on() ? "silent " : "heard ") + places(silence.vantages());

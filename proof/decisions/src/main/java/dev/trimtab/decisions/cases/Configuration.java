@@ -11,9 +11,6 @@ import java.util.function.UnaryOperator;
  */
 public record Configuration(
         Settings settings, List<Region> regions, List<Cdn> cdns, List<Provider> providers, List<String> names) {
-    /** Vantages in each region, each in a network of its own. */
-    public static final int NETWORKS = 3;
-
     /** The name whose answers are checked. It is the first one in alphabetical order. */
     public static final String CHECKED = "www";
 

@@ -28,7 +28,11 @@ final class ConfigurationText {
         lines.add("vantages:");
         vantages(configuration, lines);
         lines.add("probes:");
-        lines.add("  page: { kind: application, request: { path: / }, assertions: [{ source: status, in: [200] }] }");
+        configuration
+                .settings()
+                .probeNames()
+                .forEach(probe -> lines.add("  " + probe + ": { kind: application, request: { path: /" + probe
+                        + " }, assertions: [{ source: status, in: [200] }] }"));
         lines.add("names:");
         configuration.names().forEach(name -> name(configuration, name, lines));
         return String.join("\n", lines) + "\n";
@@ -60,7 +64,7 @@ final class ConfigurationText {
         // Networks must not depend on the order of regions in the file.
         List<String> sorted = configuration.regionNames().stream().sorted().toList();
         for (String region : configuration.regionNames()) {
-            for (int i = 0; i < Configuration.NETWORKS; i++) {
+            for (int i = 0; i < configuration.settings().networks(); i++) {
                 int network = 64_500 + 10 * sorted.indexOf(region) + i;
                 lines.add("  - { name: " + Configuration.vantage(region, i) + ", region: " + region + ", network: AS"
                         + network + " }");
@@ -70,7 +74,7 @@ final class ConfigurationText {
 
     private static void name(Configuration configuration, String name, List<String> lines) {
         lines.add("  - name: " + name + ".steer.example.com");
-        lines.add("    probes: [page]");
+        lines.add("    probes: " + configuration.settings().probeNames());
         lines.add("    regions: [" + String.join(", ", configuration.regionNames()) + "]");
         settings(configuration.settings(), lines);
         lines.add("    fallbackOrder: " + fallbackOrder(configuration));

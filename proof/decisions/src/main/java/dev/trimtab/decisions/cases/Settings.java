@@ -1,12 +1,20 @@
 package dev.trimtab.decisions.cases;
 
+import com.fasterxml.jackson.core.type.TypeReference;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+
 /**
- * How a name is steered. Times are seconds, shares are percentages.
+ * How a name is probed and steered. Times are seconds, shares are percentages.
  *
  * @param automation {@code auto}, {@code recommend} or {@code observe}
  * @param failback {@code auto}, {@code manual} or {@code window}
  * @param windowFrom for {@code window}: the minute of the case in which it opens
  * @param windowTo the minute in which it closes
+ * @param networks vantages in each region, each in a network of its own
+ * @param probes how many pages are probed
  */
 public record Settings(
         int interval,
@@ -21,45 +29,36 @@ public record Settings(
         String automation,
         String failback,
         int windowFrom,
-        int windowTo) {
+        int windowTo,
+        int networks,
+        int probes) {
     /** The product's defaults, with a shorter {@code holdDownMax}, so that a case has an end. */
-    public static final Settings DEFAULT = new Settings(10, 30, 1_200, 2_400, 1, 10, 300, 10, 18, "auto", "auto", 0, 0);
+    public static final Settings DEFAULT =
+            new Settings(10, 30, 1_200, 2_400, 1, 10, 300, 10, 18, "auto", "auto", 0, 0, 3, 1);
 
     /** Short pauses: many returns within an hour. */
-    public static final Settings FAST = new Settings(10, 30, 120, 480, 5, 20, 30, 20, 1_000, "auto", "auto", 0, 0);
+    public static final Settings FAST =
+            new Settings(10, 30, 120, 480, 5, 20, 30, 20, 1_000, "auto", "auto", 0, 0, 3, 1);
 
-    public Settings withAutomation(String mode) {
-        return new Settings(
-                interval,
-                ttl,
-                holdDown,
-                holdDownMax,
-                firstStep,
-                stepMax,
-                stepEvery,
-                returnPerChange,
-                changesPerHour,
-                mode,
-                failback,
-                windowFrom,
-                windowTo);
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    /** The components by their names. */
+    Map<String, Object> values() {
+        return JSON.convertValue(this, new TypeReference<>() {});
     }
 
-    public Settings withFailback(String mode, int from, int to) {
-        return new Settings(
-                interval,
-                ttl,
-                holdDown,
-                holdDownMax,
-                firstStep,
-                stepMax,
-                stepEvery,
-                returnPerChange,
-                changesPerHour,
-                automation,
-                mode,
-                from,
-                to);
+    /** @throws IllegalArgumentException when there is no such component, or the value does not fit it */
+    Settings with(String component, Object value) {
+        Map<String, Object> values = values();
+        values.put(component, value);
+        return JSON.convertValue(values, Settings.class);
+    }
+
+    /** {@code page1}, {@code page2} and so on. */
+    public List<String> probeNames() {
+        return IntStream.rangeClosed(1, probes)
+                .mapToObj(number -> "page" + number)
+                .toList();
     }
 
     /** The most changes that a return from 0 to 100 % takes, with some to spare. */

@@ -72,6 +72,7 @@ final class FailoverChecks implements Check {
         for (String cdn : now.shares(region).keySet()) {
             leaves(now, region, cdn, findings);
             sorryPage(now, region, cdn, findings);
+            somePages(now, region, cdn, findings);
             gains(now, region, cdn, findings);
             relieved(now, region, cdn, findings);
             reason(now, region, cdn, findings);
@@ -151,10 +152,25 @@ final class FailoverChecks implements Check {
         boolean page = now.all(Cdn.Kind.STATIC).stream().anyMatch(one -> !now.drained(region, one, 0));
         boolean bad = page
                 && now.share(region, cdn) >= VISIBLE_BP
-                && now.dead(region, cdn, SORRY_AFTER)
+                && now.servesNoPage(region, cdn, SORRY_AFTER)
                 && now.mayFailOver(region);
         if (timer.exceeds(new Place(Rule.SORRY_PAGE, region, cdn), bad, now.t(), NEXT_PORTION)) {
             findings.add(Rule.SORRY_PAGE, stays(now, region, cdn, "there is a sorry page"));
+        }
+    }
+
+    private void somePages(Situation now, String region, String cdn, Findings findings) {
+        boolean unserved = now.share(region, cdn) >= VISIBLE_BP
+                && now.configuration().cdn(cdn).isPresent()
+                && (now.isSorryPage(cdn) || now.servesNoPage(region, cdn, 0))
+                && now.mayFailOver(region);
+        Optional<String> better = unserved
+                ? destination(
+                        now, region, cdn, other -> now.dead(region, other, 0) && now.servesAPage(region, other, 180))
+                : Optional.empty();
+        boolean leaving = now.gained(region, cdn) < 0;
+        if (lasts(Rule.SOME_PAGES, now, region, cdn, leaving, better.isPresent(), BEGINS_WITHIN + NEXT_PORTION)) {
+            findings.add(Rule.SOME_PAGES, stays(now, region, cdn, better.orElseThrow() + " serves some pages"));
         }
     }
 
@@ -172,7 +188,10 @@ final class FailoverChecks implements Check {
 
     private static void gains(Situation now, String region, String cdn, Findings findings) {
         int gained = now.gained(region, cdn);
-        boolean dead = now.dead(region, cdn, 30) && now.quorum(region, 60);
+        boolean betterThanNothing = !now.servesNoPage(region, cdn, 30)
+                && now.losers(region).stream()
+                        .anyMatch(from -> now.isSorryPage(from) || !now.servesAPage(region, from, 30));
+        boolean dead = now.dead(region, cdn, 30) && now.quorum(region, 60) && !betterThanNothing;
         if (gained >= 10 && !now.pinned(region) && now.gated(cdn) && !now.gateOpen(cdn)) {
             findings.add(Rule.GATE, at(now, region, cdn + " gets " + percent(gained) + " behind its closed gate"));
         }

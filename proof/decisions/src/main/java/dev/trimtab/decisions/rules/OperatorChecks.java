@@ -52,7 +52,7 @@ final class OperatorChecks implements Check {
             boolean stays = now.share(region, cdn) >= 100
                     && (removed
                             ? whole && now.mayRebalance(region) && everywhere(now, cdn)
-                            : now.drained(region, cdn, 0))
+                            : now.drained(region, cdn, 0) && !now.lostQuorumDuringDrain(region, cdn))
                     && working.isPresent()
                     && !now.pinned(region)
                     && !now.frozen(0, "writes")

@@ -42,9 +42,15 @@ final class Situation {
     /** A smaller part of failing requests may go unnoticed. */
     static final double MANY = 0.2;
 
+    /** A fault that only one network sees counts as so few errors. */
+    private static final double OF_ONE_NETWORK = 0.01;
+
     private final String provider;
     private final Set<String> refused = new HashSet<>();
     private final Map<Place, Health> health = new HashMap<>();
+    /** The newest fault of each kind of requests. */
+    private final Map<Place, Map<String, CaseEvent.Fail>> faults = new HashMap<>();
+
     private final TreeMap<String, Intervention> interventions = new TreeMap<>();
     private final Set<String> silent = new HashSet<>();
     /** When a region got or lost its quorum. */
@@ -153,7 +159,8 @@ final class Situation {
             case CaseEvent.Fail fail ->
                 places(fail.target(), fail.regions()).forEach(place -> {
                     Health old = health.getOrDefault(place, Health.GOOD);
-                    health.put(place, old.next(fail.ratio(), old.slow(), event.t()));
+                    faults.computeIfAbsent(place, first -> new HashMap<>()).put(fail.requests(), fail);
+                    health.put(place, old.next(worstPage(place), old.slow(), event.t()));
                 });
             case CaseEvent.Slow slow ->
                 places(slow.target(), slow.regions()).forEach(place -> {
@@ -311,12 +318,44 @@ final class Situation {
         return health.getOrDefault(new Place(cdn, region), Health.GOOD);
     }
 
-    /** The part of requests that fail, from 0 to 1. */
+    private Stream<CaseEvent.Fail> faults(Place place) {
+        return faults.getOrDefault(place, Map.of()).values().stream();
+    }
+
+    private double worstPage(Place place) {
+        return faults(place)
+                .mapToDouble(fault -> fault.requests().equals(CaseEvent.Fail.ONE_NETWORK)
+                        ? Math.min(fault.ratio(), OF_ONE_NETWORK)
+                        : fault.ratio())
+                .max()
+                .orElse(0);
+    }
+
+    private Stream<CaseEvent.Fail> faultsOfPage(String region, String cdn, String page) {
+        return faults(new Place(cdn, region))
+                .filter(fault -> List.of(CaseEvent.Fail.ALL, page).contains(fault.requests()));
+    }
+
+    /** Whether every request for every page has failed for this many seconds. */
+    boolean servesNoPage(String region, String cdn, long seconds) {
+        return settings().probeNames().stream()
+                .allMatch(page -> faultsOfPage(region, cdn, page)
+                        .anyMatch(fault -> fault.ratio() == 1 && t - fault.t() >= seconds));
+    }
+
+    /** Whether some page has had no errors for this many seconds. */
+    boolean servesAPage(String region, String cdn, long seconds) {
+        return settings().probeNames().stream()
+                .anyMatch(page -> faultsOfPage(region, cdn, page)
+                        .allMatch(fault -> fault.ratio() == 0 && t - fault.t() >= seconds));
+    }
+
+    /** The part of the requests for the worst page that fail, from 0 to 1. */
     double failing(String region, String cdn) {
         return health(region, cdn).failing();
     }
 
-    /** Whether every request has failed for this many seconds. */
+    /** Whether every request for some page has failed for this many seconds. */
     boolean dead(String region, String cdn, long seconds) {
         return failing(region, cdn) == 1 && t - health(region, cdn).since() >= seconds;
     }
@@ -339,8 +378,11 @@ final class Situation {
         return !failing && t - now.badUntil() >= seconds;
     }
 
+    /** Whether more than one network sees a fault. */
     boolean anyFault(String region) {
-        return configuration.cdns().stream().anyMatch(cdn -> !works(region, cdn.name(), 0));
+        return configuration.cdns().stream()
+                .map(cdn -> health(region, cdn.name()))
+                .anyMatch(now -> now.failing() > OF_ONE_NETWORK || now.slow() != 1);
     }
 
     boolean allWorks() {
@@ -368,7 +410,7 @@ final class Situation {
         long silentOnes = silent.stream()
                 .filter(vantage -> vantage.startsWith(region + "-"))
                 .count();
-        return Configuration.NETWORKS - silentOnes >= Configuration.QUORUM;
+        return settings().networks() - silentOnes >= Configuration.QUORUM;
     }
 
     /** Whether enough networks of a region have reported for this many seconds. */
@@ -397,6 +439,15 @@ final class Situation {
     boolean drained(String region, String cdn, long seconds) {
         return inForce(CaseEvent.Drain.class)
                 .anyMatch(drain -> drain.target().equals(cdn) && drain.covers(region) && t - drain.t() >= seconds);
+    }
+
+    /** Whether the last reports of a quorum expired after every drain of a CDN had begun. Such a drain pauses. */
+    boolean lostQuorumDuringDrain(String region, String cdn) {
+        long expired = quorumSince.getOrDefault(region, ALWAYS) + NOTICED;
+        return !reports(region)
+                && inForce(CaseEvent.Drain.class)
+                        .filter(drain -> drain.target().equals(cdn) && drain.covers(region))
+                        .allMatch(drain -> drain.t() < expired);
     }
 
     /** The drains that began since the previous check. */

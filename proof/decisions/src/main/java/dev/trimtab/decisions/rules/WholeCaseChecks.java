@@ -211,6 +211,7 @@ final class WholeCaseChecks {
                 // A pin may be written late when the DNS provider fails.
                 || !now.writable()
                 || now.configuration().holdsOneAnswer()
+                || now.regions().stream().anyMatch(region -> removedWithoutRoom(now, region))
                 || !now.capacitiesSuffice()) {
             return;
         }
@@ -223,5 +224,16 @@ final class WholeCaseChecks {
                 findings.add(Rule.OVERLOAD, at(now, "all regions", seen));
             }
         }
+    }
+
+    /** Whether users of a removed CDN had to go with a failover, and no working edge has room left for them. */
+    private static boolean removedWithoutRoom(Situation now, String region) {
+        boolean failover =
+                now.regions().stream().anyMatch(any -> now.losers(any).stream().anyMatch(cdn -> now.dead(any, cdn, 0)));
+        return failover
+                && now.losers(region).stream()
+                        .anyMatch(cdn -> now.configuration().cdn(cdn).isEmpty())
+                && now.all(Cdn.Kind.EDGE).stream()
+                        .noneMatch(cdn -> now.works(region, cdn, 0) && now.load(cdn, now.split()) < now.limit(cdn));
     }
 }

@@ -39,7 +39,7 @@ final class Agents {
 
     private final long seed;
     private final Set<String> openGates;
-    private final Map<Place, Double> failing = new HashMap<>();
+    private final Map<Place, Map<String, Double>> failing = new HashMap<>();
     private final Map<Place, Double> slow = new HashMap<>();
     private final Set<String> silent = new HashSet<>();
     private final Map<VantageId, SimAgent> agents = new TreeMap<>();
@@ -54,7 +54,9 @@ final class Agents {
     }
 
     void fail(CaseEvent.Fail fault, Spec spec) {
-        regions(fault.regions(), spec).forEach(region -> failing.put(new Place(fault.target(), region), fault.ratio()));
+        regions(fault.regions(), spec)
+                .forEach(region -> failing.computeIfAbsent(new Place(fault.target(), region), first -> new HashMap<>())
+                        .put(fault.requests(), fault.ratio()));
     }
 
     void slow(CaseEvent.Slow fault, Spec spec) {
@@ -99,11 +101,12 @@ final class Agents {
         for (NameSpec name : spec.names().values()) {
             for (TargetSpec target : name.targets()) {
                 if (spec.cdn(target.cdn()).kind() != CdnKind.STATIC) {
-                    checks.add(new CheckId(
-                            new TargetId(name.name(), target.cdn()),
-                            name.hosts().getFirst(),
-                            spec.probes().firstKey(),
-                            AddressFamily.V4));
+                    name.probes()
+                            .forEach(probe -> checks.add(new CheckId(
+                                    new TargetId(name.name(), target.cdn()),
+                                    name.hosts().getFirst(),
+                                    probe,
+                                    AddressFamily.V4)));
                 }
             }
         }
@@ -116,7 +119,8 @@ final class Agents {
         RegionId region = vantage.region();
         Place place = new Place(cdn, region.value());
         boolean closed = spec.cdn(check.target().cdn()).gated() && !openGates.contains(cdn);
-        boolean fails = closed || chance(cdn, vantage.id(), attempt) < failing.getOrDefault(place, 0.0);
+        String asked = check.probe().equals(spec.probes().firstKey()) ? cdn : cdn + "|" + check.probe();
+        boolean fails = closed || chance(asked, vantage.id(), attempt) < ratio(place, check, vantage.id());
         int micros = (int) (USUAL_MICROS * slow.getOrDefault(place, 1.0));
         return new ProbeResult(
                 check,
@@ -126,12 +130,20 @@ final class Agents {
                 "");
     }
 
+    /** The worst of the faults that a check meets. */
+    private double ratio(Place place, CheckId check, VantageId vantage) {
+        Map<String, Double> faults = failing.getOrDefault(place, Map.of());
+        double ofNetwork = vantage.value().endsWith("-0") ? faults.getOrDefault(CaseEvent.Fail.ONE_NETWORK, 0.0) : 0;
+        double ofProbe = faults.getOrDefault(check.probe().value(), 0.0);
+        return Math.max(faults.getOrDefault(CaseEvent.Fail.ALL, 0.0), Math.max(ofNetwork, ofProbe));
+    }
+
     /**
-     * A number from 0 to 1 that depends on vantage, CDN and time alone. So the order of the configuration does not
+     * A number from 0 to 1 that depends on vantage, CDN, probe and time alone. So the order of the configuration does not
      * change which probes fail.
      */
-    private double chance(String cdn, VantageId vantage, int attempt) {
-        String probe = String.join("|", cdn, vantage.value(), "" + probedAt, "" + attempt, "" + seed);
+    private double chance(String asked, VantageId vantage, int attempt) {
+        String probe = String.join("|", asked, vantage.value(), "" + probedAt, "" + attempt, "" + seed);
         return new SplittableRandom(probe.hashCode() * SPREAD).nextDouble();
     }
 

@@ -32,7 +32,7 @@ public sealed interface CaseEvent {
             case Fail fail
             when !fail.regions().isEmpty() ->
                 fail.regions().contains(region)
-                        ? Optional.of(new Fail(fail.t(), fail.target(), fail.ratio(), List.of(region)))
+                        ? Optional.of(new Fail(fail.t(), fail.target(), fail.ratio(), List.of(region), fail.only()))
                         : Optional.empty();
             case Slow slow
             when !slow.regions().isEmpty() ->
@@ -50,8 +50,27 @@ public sealed interface CaseEvent {
         };
     }
 
-    /** From now on, this part of the requests to a CDN fails, from 0 to 1. */
-    record Fail(long t, String target, double ratio, List<String> regions) implements CaseEvent {}
+    /**
+     * From now on, this part of the requests to a CDN fails, from 0 to 1.
+     *
+     * @param only the name of the one probe that fails, or {@value #ONE_NETWORK}; null for all requests
+     */
+    record Fail(
+            long t,
+            String target,
+            double ratio,
+            List<String> regions,
+            @Nullable String only) implements CaseEvent {
+        /** The requests of the first vantage of a region. */
+        public static final String ONE_NETWORK = "network";
+
+        public static final String ALL = "";
+
+        /** The requests that fail. Faults of different requests begin and end independently. */
+        public String requests() {
+            return only == null ? ALL : only;
+        }
+    }
 
     /** From now on, a CDN takes this many times as long to answer as usual. */
     record Slow(long t, String target, double times, List<String> regions) implements CaseEvent {}
