@@ -38,8 +38,8 @@ record CheckState(
     private static final int SECONDS_A_MINUTE = 60;
     private static final Duration PRESENT = Duration.ofMinutes(2);
 
-    /** A partial fault hardly ever causes so many equal results in a row in several networks at once. */
-    static final int LASTING_PROBES = 5;
+    /** A partial fault hardly ever causes so many failures in a row in several networks at once. */
+    private static final int LASTING_PROBES = 5;
 
     static CheckState start(Instant now) {
         CheckHealth nothing = CheckHealth.unknown(now, "no probe yet");

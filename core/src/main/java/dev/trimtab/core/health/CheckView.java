@@ -1,7 +1,6 @@
 package dev.trimtab.core.health;
 
 import dev.trimtab.core.observe.CheckId;
-import dev.trimtab.core.spec.AddressFamily;
 import dev.trimtab.core.spec.ProbeKind;
 import dev.trimtab.core.spec.VantageSpec;
 
@@ -15,18 +14,5 @@ record CheckView(
         VantageState vantageState, int network, int position, CheckId check, ProbeKind kind, CheckState checkState) {
     VantageSpec vantage() {
         return vantageState.vantage();
-    }
-
-    /** Whether it requests a page of the application, and has a result. */
-    boolean page() {
-        return kind == ProbeKind.APPLICATION && checkState.state() != HealthState.UNKNOWN;
-    }
-
-    /** Whether a page keeps passing. IPv6 alone is not enough, because many users lack it. */
-    boolean servesPage() {
-        return page()
-                && check.family() == AddressFamily.V4
-                && checkState.state() != HealthState.UNHEALTHY
-                && checkState.passedInARow() >= CheckState.LASTING_PROBES;
     }
 }

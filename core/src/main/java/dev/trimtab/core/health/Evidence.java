@@ -23,7 +23,6 @@ import java.util.SortedMap;
  *     explain, and still do
  * @param freshTrimmed {@code fresh}, with the worst networks counted as in {@code trimmed}
  * @param passedInARow the newest probes, as many of every check, among which none failed
- * @param servesAPage whether some page keeps passing in a quorum of networks, and in most of them, whatever else fails
  */
 public record Evidence(
         ProbeCounts last,
@@ -37,8 +36,7 @@ public record Evidence(
         int typicalMillis,
         SortedMap<Network, ProbeCounts> failingNetworks,
         ProbeCounts freshTrimmed,
-        int passedInARow,
-        boolean servesAPage) {
+        int passedInARow) {
     /** Baseline of a target without history. */
     public static final double BASELINE_START = 0.002;
 
@@ -59,7 +57,7 @@ public record Evidence(
             0,
             0);
 
-    /** Without numbers of single networks or pages. */
+    /** Without failures in single networks. */
     public Evidence(
             ProbeCounts last,
             ProbeCounts present,
@@ -82,8 +80,7 @@ public record Evidence(
                 typicalMillis,
                 Collections.emptySortedMap(),
                 fresh,
-                present.failed() == 0 ? present.probes() : 0,
-                false);
+                present.failed() == 0 ? present.probes() : 0);
     }
 
     /** Whether an outage ended so recently that {@link #present} reaches back to it. */

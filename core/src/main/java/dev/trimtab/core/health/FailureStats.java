@@ -53,8 +53,6 @@ final class FailureStats {
         private ProbeCounts freshWithRuns = ProbeCounts.NONE;
 
         private final List<ProbeHistory> histories = new ArrayList<>(1);
-        private boolean reports;
-        private boolean servesAPage;
         private double factors;
         private int factorCount;
         private double millis;
@@ -160,8 +158,6 @@ final class FailureStats {
             if (newest.probes() > 0) {
                 reportingChecks++;
                 passedInARow = Math.min(passedInARow, checkState.passedInARow());
-                network.reports = true;
-                network.servesAPage |= check.servesPage();
             }
             present.add(checkState.newest(presentProbes));
             ProbeCounts sinceOutage = checkState.newestSinceOutage(memory, detect.fall());
@@ -279,18 +275,7 @@ final class FailureStats {
                 (int) Math.round(median(network -> network.millis / network.millisCount)),
                 window.failed == 0 ? Collections.emptySortedMap() : failingNetworks(),
                 capped(trim, fresh),
-                reportingChecks * passedInARow,
-                servesAPage(trim));
-    }
-
-    private boolean servesAPage(int trim) {
-        int reporting = 0;
-        int served = 0;
-        for (NetworkCounts network : networks) {
-            reporting += network.reports ? 1 : 0;
-            served += network.servesAPage ? 1 : 0;
-        }
-        return served > trim && served * 2 > reporting;
+                reportingChecks * passedInARow);
     }
 
     /** The probes of the window, with outages. The {@code trim} worst networks count as no worse than the next. */

@@ -3,6 +3,7 @@ package dev.trimtab.core.health;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Function;
 
 /** Decides where a fault lies by comparing all targets of a name in one region. */
 final class FaultAttributor {
@@ -91,9 +92,6 @@ final class FaultAttributor {
     }
 
     private Finding edge(TargetEvaluation edge) {
-        if (edges.stream().anyMatch(edge::servesLessThan)) {
-            return new Finding(edge.state(), Attribution.EDGE, "it serves no page, and another edge serves some");
-        }
         if (originAtFault(edge) && !hasOwnOutage(edge)) {
             if (edge.state().usable() && edges.stream().anyMatch(this::hasOwnOutage)) {
                 // It stays usable, because it serves the users of the other edge better.
@@ -140,18 +138,25 @@ final class FaultAttributor {
         return onlyCacheMissesFail();
     }
 
-    /** Whether an edge is down, and certainly fails more than twice as often as another with the same origin. */
+    /**
+     * Whether an edge is down, and certainly fails more than twice as often as another with the same origin: in all requests
+     * together, or in the worst one.
+     */
     private boolean hasOwnOutage(TargetEvaluation edge) {
-        if (edge.state() != Verdict.State.UNHEALTHY || !edge.worstRequest(2).allFailed()) {
-            return false;
-        }
-        ProbeCounts own = edge.worstRequest();
+        return edge.state() == Verdict.State.UNHEALTHY
+                && ((edge.evidence().last().allFailed()
+                                && twiceAsOften(edge, one -> one.evidence().present()))
+                        || (edge.worstRequest(2).allFailed() && twiceAsOften(edge, TargetEvaluation::worstRequest)));
+    }
+
+    private boolean twiceAsOften(TargetEvaluation edge, Function<TargetEvaluation, ProbeCounts> present) {
+        ProbeCounts own = present.apply(edge);
         return own.ratio() >= STILL_FAILING_RATIO
                 && edges.stream()
                         .filter(other -> other.state().usable())
                         .mapToDouble(other -> 2
                                 * Math.max(
-                                        other.worstRequest().ratio(),
+                                        present.apply(other).ratio(),
                                         other.evidence().window().ratio()))
                         .anyMatch(twice -> twice < 1 && own.exceeds(twice, OWN_FAULT_ALPHA));
     }

@@ -167,18 +167,18 @@ public final class NameHealth {
                             last != null && last.reason().equals(reason) ? last.reason() : reason,
                             finding.attribution(),
                             evaluation.evidence(),
-                            proof(name, evaluation, evaluations),
+                            proof(name, evaluation.cdn(), evaluations),
                             sameUseSince));
         }
         return next;
     }
 
     /** For each failing target, which networks show that this target works. Not computed when no target fails. */
-    private static RecoveryProof proof(NameSpec name, TargetEvaluation target, List<TargetEvaluation> evaluations) {
+    private static RecoveryProof proof(NameSpec name, CdnId target, List<TargetEvaluation> evaluations) {
         TreeMap<CdnId, RecoveryProof.Networks> after = new TreeMap<>();
         for (TargetEvaluation other : evaluations) {
-            if (other.state() == Verdict.State.UNHEALTHY && !other.cdn().equals(target.cdn())) {
-                after.put(other.cdn(), RecoveryProof.Networks.of(other, target));
+            if (other.state() == Verdict.State.UNHEALTHY && !other.cdn().equals(target)) {
+                after.put(other.cdn(), RecoveryProof.Networks.of(other.checks(), target));
             }
         }
         return after.isEmpty()

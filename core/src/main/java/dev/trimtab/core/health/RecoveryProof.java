@@ -36,18 +36,18 @@ public record RecoveryProof(int needed, SortedMap<CdnId, Networks> after) {
      * @param passed in which the target passed a probe that started after the other target began to fail
      * @param failing in which the other target fails
      * @param lasting those of {@code passed} in which a check of the other target keeps failing
-     * @param somePages whether the target is down too, but serves some pages while the other one serves none
      */
-    public record Networks(int passed, int failing, int lasting, boolean somePages) {
-        static final Networks NONE = new Networks(0, 0, 0, false);
+    public record Networks(int passed, int failing, int lasting) {
+        static final Networks NONE = new Networks(0, 0, 0);
 
         /**
          * Counts the networks in which a target fails. A network counts as passed when, at one of its vantages,
          * everything that fails at the failing target passes at the other one.
+         *
+         * @param failing checks of the failing target, ordered by vantage
+         * @param target the other target
          */
-        static Networks of(TargetEvaluation down, TargetEvaluation target) {
-            // They are ordered by vantage.
-            List<CheckView> failing = down.checks();
+        static Networks of(List<CheckView> failing, CdnId target) {
             BitSet passed = new BitSet();
             BitSet all = new BitSet();
             BitSet lasting = new BitSet();
@@ -58,7 +58,7 @@ public record RecoveryProof(int needed, SortedMap<CdnId, Networks> after) {
                 if ((one.kind().userPath() || one.kind().queriesDns())
                         && one.checkState().state() == HealthState.UNHEALTHY) {
                     anyFails = true;
-                    allPass &= one.vantageState().passesAt(one.position(), target.cdn());
+                    allPass &= one.vantageState().passesAt(one.position(), target);
                     if (one.checkState().keepsFailing()) {
                         lasting.set(one.network());
                     }
@@ -73,8 +73,7 @@ public record RecoveryProof(int needed, SortedMap<CdnId, Networks> after) {
                 }
             }
             lasting.and(passed);
-            return new Networks(
-                    passed.cardinality(), all.cardinality(), lasting.cardinality(), down.servesLessThan(target));
+            return new Networks(passed.cardinality(), all.cardinality(), lasting.cardinality());
         }
     }
 

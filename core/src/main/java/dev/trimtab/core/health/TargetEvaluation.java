@@ -26,7 +26,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 
 /**
  * Evaluates one target in one region, from the {@link CheckHealth} of each of its checks. {@link NameHealth} decides in two
@@ -314,33 +313,6 @@ final class TargetEvaluation {
                         || failureStats
                                 .cappedWindow(quorum.networks() - 1)
                                 .exceeds(evidence.cleanLimit(), CheckHealth.ALPHA));
-    }
-
-    /**
-     * Whether both are down, but this one serves no page at all, and the other one is an edge that has served one since. One
-     * broken page, host or IP version makes every CDN unhealthy. That must not keep users on a CDN that fails completely.
-     */
-    boolean servesLessThan(TargetEvaluation other) {
-        boolean bothDown = state == Verdict.State.UNHEALTHY && other.state == Verdict.State.UNHEALTHY;
-        if (!bothDown
-                || evidence.servesAPage()
-                || !other.edge()
-                || !other.evidence.servesAPage()
-                || other.nameUnresolvable) {
-            return false;
-        }
-        long networks =
-                counted.stream()
-                        .filter(CheckView::page)
-                        .collect(Collectors.groupingBy(CheckView::network))
-                        .values()
-                        .stream()
-                        .filter(pages -> pages.stream()
-                                .allMatch(page -> page.checkState().keepsFailing()))
-                        .filter(pages -> pages.stream()
-                                .anyMatch(page -> page.vantageState().passesAt(page.position(), other.cdn())))
-                        .count();
-        return networks >= quorum.networks() && networks * 2 >= quorumResult.reporting();
     }
 
     /** The newest probes of the request that fails most often, summed over the vantages. Other requests would dilute them. */

@@ -35,10 +35,7 @@ final class Departures {
     /** Below this failure ratio the real page serves users better than a sorry page. */
     private static final double NEARLY_ALL = 0.9;
 
-    /** Users leave a sorry page for an edge with some working pages below this ratio. The gap keeps them from going back. */
-    private static final double FAR_FROM_ALL = 0.8;
-
-    /** With errors on all pages, it must answer most requests. */
+    /** Users leave a sorry page only for a target that answers most requests. */
     private static final double HALF = 0.5;
 
     /** Probability of leaving it although most requests still fail. */
@@ -93,9 +90,7 @@ final class Departures {
                 return leave(
                         from,
                         from.heldBp(),
-                        ranked(
-                                Departures::betterThanSorryPage,
-                                to -> to.usable() && (to.in() || (to.healthy() && to.rested()))),
+                        ranked(Departures::mostlyWorks, to -> to.in() || (to.healthy() && to.rested())),
                         Optional::empty);
             }
             if (from.is(Verdict.State.ORIGIN_FAULT)) {
@@ -105,10 +100,8 @@ final class Departures {
         });
     }
 
-    private static boolean betterThanSorryPage(Target target) {
-        if (TargetComparison.servesSomePages(target.verdict())) {
-            return target.edge() && target.verdict().evidence().present().ratio() < FAR_FROM_ALL;
-        }
+    /** Whether a target serves users better than a sorry page. */
+    private static boolean mostlyWorks(Target target) {
         ProbeCounts newest = target.verdict().evidence().fresh();
         return !target.sorryPage()
                 && target.usable()
@@ -124,21 +117,17 @@ final class Departures {
         if (waits.isPresent()) {
             return leave(from, from.heldBp(), List.of(), () -> waits);
         }
-        // Users who may go to a sorry page would leave it at once for any target that is better.
+        // Users who may go to a sorry page would leave it at once for any target that mostly works.
         boolean pageDue = targets().anyMatch(page -> sorryPageDue(page, failing)) && !awaitsProof();
         Predicate<Target> better = other -> other.sorryPage()
                 ? pageDue && sorryPageDue(other, failing)
-                : (pageDue && betterThanSorryPage(other))
-                        || TargetComparison.servesMorePages(failing, other.verdict())
+                : (pageDue && mostlyWorks(other))
                         || (situation.reached(mayReturnFrom(other))
                                 && TargetComparison.clearlyBetter(failing, other.verdict())
                                 && originWaitsUntil(failing, other).isEmpty());
         Predicate<Target> unproven = other -> awaitsProbe(failing, other);
-        Predicate<Target> inUse = other -> other.usable() && inUse(other);
-        Optional<Target> awaited = awaitedEdge(ranked(unproven.or(better), inUse), unproven);
-        List<List<CdnId>> to = ranked(
-                unproven.negate().and(better).and(other -> (other.edge() && other.usable()) || awaited.isEmpty()),
-                inUse);
+        Optional<Target> awaited = awaitedEdge(ranked(unproven.or(better)), unproven);
+        List<List<CdnId>> to = ranked(unproven.negate().and(better).and(other -> other.edge() || awaited.isEmpty()));
         return leave(
                 from,
                 from.heldBp(),
@@ -320,6 +309,11 @@ final class Departures {
         return to;
     }
 
+    /** Whether a target that may take users is neither UNHEALTHY nor ORIGIN_FAULT. */
+    boolean anyMayWork() {
+        return !ranked(to -> !to.sorryPage() && !to.verdict().state().fails()).isEmpty();
+    }
+
     /**
      * Targets for users who must go somewhere although every target fails: the sorry pages if the newest probes of all
      * others failed, too. An origin with a veto or a closed gate gets them only if the name has nothing else.
@@ -474,18 +468,12 @@ final class Departures {
         ORIGIN,
         /** An edge that users have left and that is not healthy, or one that ends or is drained. */
         DOUBTFUL,
-        /** An edge that serves only some pages. */
-        FAILING,
         SORRY_PAGE
     }
 
     /** Targets that may take users, in groups, the best first. */
     List<List<CdnId>> ranked(Predicate<Target> may) {
-        return ranked(may, Departures::inUse);
-    }
-
-    private static boolean inUse(Target to) {
-        return to.in() || (to.returning() && to.healthy());
+        return ranked(may, to -> to.in() || (to.returning() && to.healthy()));
     }
 
     private List<List<CdnId>> ranked(Predicate<Target> may, Predicate<Target> inUse) {
@@ -510,9 +498,6 @@ final class Departures {
     }
 
     private static Rank rank(Target to, boolean in) {
-        if (!in && to.edge() && to.verdict().state().fails()) {
-            return Rank.FAILING;
-        }
         if (to.drained() || (to.edge() && to.ending())) {
             return Rank.DOUBTFUL;
         }

@@ -300,10 +300,8 @@ final class GoalMoves {
                 .filter(region -> !situation
                         .removed(situation.current().orElseThrow().in(region))
                         .isEmpty())
-                .filter(region -> !withoutReports(region)
-                        && new Departures(situation, region, Refused.NOTHING)
-                                .forRemoved()
-                                .isEmpty())
+                .filter(region ->
+                        !withoutReports(region) && !new Departures(situation, region, Refused.NOTHING).anyMayWork())
                 .toList();
         regions.forEach(region -> noteRemoved(situation.published(), region, "until another target works"));
         return !regions.isEmpty();

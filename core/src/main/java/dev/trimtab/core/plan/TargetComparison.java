@@ -99,18 +99,6 @@ public final class TargetComparison {
         return to.proof().coversLastingFault(from.target().cdn()) && (to.state() == Verdict.State.HEALTHY || fewErrors);
     }
 
-    /** Whether a target fails, but is better than no page at all. */
-    public static boolean servesSomePages(Verdict target) {
-        return target.state().fails()
-                && target.evidence().servesAPage()
-                && target.attribution() != Attribution.TARGET_DNS;
-    }
-
-    /** Whether {@code to} fails too, but is proven to serve some pages while {@code from} serves none. */
-    static boolean servesMorePages(Verdict from, Verdict to) {
-        return servesSomePages(to) && to.proof().after(from.target().cdn()).somePages();
-    }
-
     /** Whether {@code to} looks clearly better but is not proven to work yet. The next probes decide. */
     static boolean unproven(Verdict from, Verdict to) {
         return !to.proof().covers(from.target().cdn()) && looksBetter(from, to);

@@ -7,7 +7,6 @@ import dev.trimtab.core.name.Shares;
 import dev.trimtab.core.plan.CapacityLimits;
 import dev.trimtab.core.plan.Move;
 import dev.trimtab.core.plan.Plan;
-import dev.trimtab.core.plan.TargetComparison;
 import dev.trimtab.core.spec.CdnKind;
 import dev.trimtab.core.spec.NameSpec;
 import dev.trimtab.core.spec.Spec;
@@ -46,8 +45,8 @@ public final class TargetRules {
      */
     static final SafetyRule ALL_TARGETS_RED = new SafetyRule(
             "all-targets-red",
-            "any change while every target of the name fails in every region, except to a sorry page, or a failover to an edge that"
-                    + " still serves some pages: the origin or our own probes are suspect",
+            "any change while every target of the name fails in every region, except a move to a sorry page: the"
+                    + " origin or our own probes are suspect",
             "one healthy target",
             TargetRules::allTargetsRed);
 
@@ -122,7 +121,7 @@ public final class TargetRules {
     private static RuleResult allTargetsRed(SafetyReview.Input input) {
         long targets =
                 input.name().targets().size() - input.targets(CdnKind.STATIC).count();
-        if (allTargetsFail(input.spec(), input.name(), input.verdicts()) && !onlyToLastResorts(input)) {
+        if (allTargetsFail(input.spec(), input.name(), input.verdicts()) && !onlyToSorryPage(input)) {
             return ALL_TARGETS_RED.holds(
                     "all " + targets + " targets fail at the same time, so the origin or our own probes are suspect");
         }
@@ -163,17 +162,13 @@ public final class TargetRules {
         return true;
     }
 
-    /** Whether users go only where they get a page even while all targets fail. */
-    private static boolean onlyToLastResorts(SafetyReview.Input input) {
-        List<Verdict> gaining = input.verdicts().values().stream()
-                .flatMap(byCdn -> byCdn.values().stream())
-                .filter(to -> input.wanted().in(to.region()).of(to.target().cdn())
-                        > input.before(to.region(), to.target().cdn()))
+    /** Whether only a sorry page gains users. It works even while all targets fail. */
+    private static boolean onlyToSorryPage(SafetyReview.Input input) {
+        List<CdnId> gaining = input.name().targets().stream()
+                .map(TargetSpec::cdn)
+                .filter(input::gains)
                 .toList();
-        return !gaining.isEmpty()
-                && gaining.stream()
-                        .allMatch(to -> input.spec().cdn(to.target().cdn()).kind() == CdnKind.STATIC
-                                || (input.move() == Move.ESCAPE && TargetComparison.servesSomePages(to)));
+        return !gaining.isEmpty() && input.targets(CdnKind.STATIC).toList().containsAll(gaining);
     }
 
     private static RuleResult quorum(SafetyReview.Input input) {

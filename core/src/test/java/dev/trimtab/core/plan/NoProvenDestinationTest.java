@@ -81,7 +81,7 @@ class NoProvenDestinationTest {
         assertThat(before).isPositive();
 
         bench.says(B, State.UNHEALTHY, 1);
-        RecoveryProof none = new RecoveryProof(2, new TreeMap<>(Map.of(B, new RecoveryProof.Networks(0, 3, 0, false))));
+        RecoveryProof none = new RecoveryProof(2, new TreeMap<>(Map.of(B, new RecoveryProof.Networks(0, 3, 0))));
         bench.proof(C, none);
         bench.proof(ORIGIN, none);
         bench.after(MOMENT);
@@ -136,7 +136,7 @@ class NoProvenDestinationTest {
     /** Proof from this many of three networks since {@link PlanBench#A} failed. */
     private void passed(CdnId cdn, int networks) {
         TreeMap<CdnId, RecoveryProof.Networks> after = new TreeMap<>();
-        after.put(A, new RecoveryProof.Networks(networks, 3, 0, false));
+        after.put(A, new RecoveryProof.Networks(networks, 3, 0));
         bench.proof(cdn, new RecoveryProof(2, after));
     }
 }

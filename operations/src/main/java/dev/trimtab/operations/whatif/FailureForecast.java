@@ -203,15 +203,7 @@ public record FailureForecast(
             TreeMap<CdnId, RecoveryProof.Networks> after =
                     new TreeMap<>(was.proof().after());
             int passed = was.state().usable() ? was.reporting() : 0;
-            after.put(
-                    cdn,
-                    new RecoveryProof.Networks(
-                            passed,
-                            was.reporting(),
-                            passed,
-                            !was.state().usable()
-                                    && was.evidence().servesAPage()
-                                    && round.spec().cdn(was.target().cdn()).kind() == CdnKind.EDGE));
+            after.put(cdn, new RecoveryProof.Networks(passed, was.reporting(), passed));
             return new Verdict(
                     was.target(),
                     was.region(),

@@ -118,6 +118,23 @@ class ExpectedSharesTest {
                 """.formatted(page))).isEqualTo(Map.of("a", 5_000, "b", 5_000));
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 3, 4})
+    void users_leave_a_dead_cdn_for_the_other_one_while_a_page_fails_partly_everywhere(int seed) {
+        assertThat(lastShares("""
+                settings default probes=3
+                edge a weight=50
+                edge b weight=50
+                origin o
+                1m fail a 45%% * only=page2
+                1m fail b 45%% * only=page2
+                1m fail o 45%% * only=page2
+                10m fail a 100%% *
+                seed %d
+                end 12m
+                """.formatted(seed))).containsOnlyKeys("b");
+    }
+
     private static Map<String, Integer> lastShares(String text) {
         return Judge.run(CaseText.read("region default 100%\n" + text))
                 .shares()

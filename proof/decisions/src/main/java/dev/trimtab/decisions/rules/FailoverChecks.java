@@ -72,7 +72,6 @@ final class FailoverChecks implements Check {
         for (String cdn : now.shares(region).keySet()) {
             leaves(now, region, cdn, findings);
             sorryPage(now, region, cdn, findings);
-            somePages(now, region, cdn, findings);
             gains(now, region, cdn, findings);
             relieved(now, region, cdn, findings);
             reason(now, region, cdn, findings);
@@ -159,21 +158,6 @@ final class FailoverChecks implements Check {
         }
     }
 
-    private void somePages(Situation now, String region, String cdn, Findings findings) {
-        boolean unserved = now.share(region, cdn) >= VISIBLE_BP
-                && now.configuration().cdn(cdn).isPresent()
-                && (now.isSorryPage(cdn) || now.servesNoPage(region, cdn, 0))
-                && now.mayFailOver(region);
-        Optional<String> better = unserved
-                ? destination(
-                        now, region, cdn, other -> now.dead(region, other, 0) && now.servesAPage(region, other, 180))
-                : Optional.empty();
-        boolean leaving = now.gained(region, cdn) < 0;
-        if (lasts(Rule.SOME_PAGES, now, region, cdn, leaving, better.isPresent(), BEGINS_WITHIN + NEXT_PORTION)) {
-            findings.add(Rule.SOME_PAGES, stays(now, region, cdn, better.orElseThrow() + " serves some pages"));
-        }
-    }
-
     private void leavesSorryPage(Situation now, String region, Findings findings) {
         for (String page : now.all(Cdn.Kind.STATIC)) {
             Optional<String> working = destination(now, region, page, cdn -> now.works(region, cdn, 180));
@@ -188,10 +172,7 @@ final class FailoverChecks implements Check {
 
     private static void gains(Situation now, String region, String cdn, Findings findings) {
         int gained = now.gained(region, cdn);
-        boolean betterThanNothing = !now.servesNoPage(region, cdn, 30)
-                && now.losers(region).stream()
-                        .anyMatch(from -> now.isSorryPage(from) || !now.servesAPage(region, from, 30));
-        boolean dead = now.dead(region, cdn, 30) && now.quorum(region, 60) && !betterThanNothing;
+        boolean dead = now.dead(region, cdn, 30) && now.quorum(region, 60);
         if (gained >= 10 && !now.pinned(region) && now.gated(cdn) && !now.gateOpen(cdn)) {
             findings.add(Rule.GATE, at(now, region, cdn + " gets " + percent(gained) + " behind its closed gate"));
         }

@@ -343,13 +343,6 @@ final class Situation {
                         .anyMatch(fault -> fault.ratio() == 1 && t - fault.t() >= seconds));
     }
 
-    /** Whether some page has had no errors for this many seconds. */
-    boolean servesAPage(String region, String cdn, long seconds) {
-        return settings().probeNames().stream()
-                .anyMatch(page -> faultsOfPage(region, cdn, page)
-                        .allMatch(fault -> fault.ratio() == 0 && t - fault.t() >= seconds));
-    }
-
     /** The part of the requests for the worst page that fail, from 0 to 1. */
     double failing(String region, String cdn) {
         return health(region, cdn).failing();
