@@ -135,6 +135,21 @@ class ExpectedSharesTest {
                 """.formatted(seed))).containsOnlyKeys("b");
     }
 
+    /** With these seeds, users reach the origin shortly before the end. */
+    @ParameterizedTest
+    @ValueSource(ints = {3, 4})
+    void no_rebalancing_sends_users_to_the_edge_that_their_failover_avoided(int seed) {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50
+                origin o
+                0s fail b 100%% * only=network
+                10m fail a 60%% *
+                seed %d
+                end 13m
+                """.formatted(seed))).isEqualTo(Map.of("b", 5_000, "o", 5_000));
+    }
+
     private static Map<String, Integer> lastShares(String text) {
         return Judge.run(CaseText.read("region default 100%\n" + text))
                 .shares()
