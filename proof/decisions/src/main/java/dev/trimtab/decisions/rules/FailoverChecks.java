@@ -172,7 +172,11 @@ final class FailoverChecks implements Check {
 
     private static void gains(Situation now, String region, String cdn, Findings findings) {
         int gained = now.gained(region, cdn);
-        boolean dead = now.dead(region, cdn, 30) && now.quorum(region, 60);
+        // An operator may drain a CDN while a page of the origin fails at all of them.
+        boolean drainedAlike = !now.servesNoPage(region, cdn, 0)
+                && now.all(Cdn.Kind.EDGE).stream().allMatch(edge -> now.dead(region, edge, 0))
+                && now.losers(region).stream().allMatch(from -> now.drained(region, from, 0));
+        boolean dead = now.dead(region, cdn, 30) && now.quorum(region, 60) && !drainedAlike;
         if (gained >= 10 && !now.pinned(region) && now.gated(cdn) && !now.gateOpen(cdn)) {
             findings.add(Rule.GATE, at(now, region, cdn + " gets " + percent(gained) + " behind its closed gate"));
         }
