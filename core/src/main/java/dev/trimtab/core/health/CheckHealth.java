@@ -152,17 +152,13 @@ public record CheckHealth(
 
     /**
      * Number of probes newer than the newest run of {@code fall} failures. An outage that is over must not count as a
-     * brownout.
+     * brownout, nor must its end when only that is left among these probes. A run at the end of the memory may be such an end.
      */
     static int sinceOutage(int memory, int probes, int fall) {
-        if (Integer.bitCount(memory) < fall) {
-            return probes;
-        }
-        int run = 0;
-        for (int i = 0; i < probes; i++) {
-            run = (memory >>> i & 1) == 1 ? run + 1 : 0;
-            if (run == fall) {
-                return i + 1 - fall;
+        for (int i = Integer.numberOfTrailingZeros(memory); i < probes; i++) {
+            int run = Integer.numberOfTrailingZeros(~(memory >>> i));
+            if (run >= fall || i + run == CheckTally.MEMORY_PROBES) {
+                return i;
             }
         }
         return probes;
