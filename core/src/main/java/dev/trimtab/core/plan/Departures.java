@@ -94,10 +94,16 @@ final class Departures {
                         Optional::empty);
             }
             if (from.is(Verdict.State.ORIGIN_FAULT)) {
-                return leave(from, from.heldBp(), ranked(page -> sorryPageDue(page, from.verdict())), Optional::empty);
+                return leave(from, from.heldBp(), ranked(sorryPageOrBetter(from.verdict())), Optional::empty);
             }
             return from.unhealthy() ? failover(from) : Optional.empty();
         });
+    }
+
+    /** The sorry pages that are due and, if there are any, the targets for which users would leave them at once. */
+    private Predicate<Target> sorryPageOrBetter(Verdict failing) {
+        boolean due = targets().anyMatch(page -> sorryPageDue(page, failing)) && !awaitsProof();
+        return to -> due && (sorryPageDue(to, failing) || mostlyWorks(to));
     }
 
     /** Whether a target serves users better than a sorry page. */
@@ -117,14 +123,11 @@ final class Departures {
         if (waits.isPresent()) {
             return leave(from, from.heldBp(), List.of(), () -> waits);
         }
-        // Users who may go to a sorry page would leave it at once for any target that mostly works.
-        boolean pageDue = targets().anyMatch(page -> sorryPageDue(page, failing)) && !awaitsProof();
-        Predicate<Target> better = other -> other.sorryPage()
-                ? pageDue && sorryPageDue(other, failing)
-                : (pageDue && mostlyWorks(other))
-                        || (situation.reached(mayReturnFrom(other))
-                                && TargetComparison.clearlyBetter(failing, other.verdict())
-                                && originWaitsUntil(failing, other).isEmpty());
+        Predicate<Target> better = sorryPageOrBetter(failing)
+                .or(other -> !other.sorryPage()
+                        && situation.reached(mayReturnFrom(other))
+                        && TargetComparison.clearlyBetter(failing, other.verdict())
+                        && originWaitsUntil(failing, other).isEmpty());
         Predicate<Target> unproven = other -> awaitsProbe(failing, other);
         Optional<Target> awaited = awaitedEdge(ranked(unproven.or(better)), unproven);
         List<List<CdnId>> to = ranked(unproven.negate().and(better).and(other -> other.edge() || awaited.isEmpty()));
@@ -154,9 +157,13 @@ final class Departures {
         if (to.edge() || !TargetComparison.clearlyBetter(failing, to.verdict())) {
             return Optional.empty();
         }
-        Stream<Verdict> edges =
-                targets().filter(other -> other.edge() && other.heldBp() > 0).map(Target::verdict);
-        return TargetComparison.originWaitsUntil(failing, edges).filter(until -> !situation.reached(until));
+        Stream<Verdict> edges = targets()
+                .filter(other -> other.edge()
+                        && other.heldBp() > 0
+                        && !other.cdn().equals(failing.target().cdn()))
+                .map(Target::verdict);
+        return TargetComparison.originWaitsUntil(failing, to.verdict(), edges)
+                .filter(until -> !situation.reached(until));
     }
 
     /** A target that would serve the users better, but may not take any. */

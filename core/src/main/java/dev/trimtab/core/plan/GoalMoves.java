@@ -224,23 +224,22 @@ final class GoalMoves {
                 && !situation.reached(under.steppedAt().plus(soon)));
     }
 
-    /** The largest share of a target without a return. A standby gets more only in a failover. */
+    /** The largest share of a target without a return. */
     private int mayGain(Target to) {
-        if (!to.in() || !to.healthy() || signal(to).isPresent() || passedOver(to)) {
+        if (!to.in() || !to.healthy() || signal(to).isPresent()) {
             return 0;
         }
-        return Math.min(
-                trustedBp(to), to.weight() > 0 ? Shares.WHOLE : to.spec().warmBp());
+        return Math.min(to.plannedMaxBp(), worseForDisplaced(to) ? to.configuredBp() : trustedBp(to));
     }
 
-    /** Whether users of a failing target went to an origin, because this edge is not clearly better than that target. */
-    private boolean passedOver(Target to) {
-        return situation.probed(to.region()).anyMatch(origin -> !origin.edge() && origin.standsIn())
-                && situation
-                        .probed(to.region())
-                        .anyMatch(left -> left.unhealthy()
-                                && left.weight() > 0
-                                && !TargetComparison.clearlyBetter(left.verdict(), to.verdict()));
+    /** Whether users have left a target with a fault, and this one fails more than one that took them. */
+    private boolean worseForDisplaced(Target to) {
+        List<Target> all = situation.probed(to.region()).toList();
+        return all.stream().anyMatch(left -> left.weight() > 0 && !left.in() && !left.healthy())
+                && all.stream()
+                        .anyMatch(took -> took.heldBp() > took.shareIn(goal().plan())
+                                && took.usable()
+                                && TargetComparison.hasMoreErrors(to.verdict(), took.verdict()));
     }
 
     /** Why signals keep a target in use from getting more users. */
@@ -403,7 +402,7 @@ final class GoalMoves {
         note(
                 growing,
                 to -> to + " returns in steps, this step to " + Shares.percent(to.shareIn(plan)) + " of "
-                        + Shares.percent(to.shareIn(goal().plan())) + asks);
+                        + Shares.percent(fullBp(to)) + asks);
         return Proposal.of(situation, Why.RETURN, base, plan, begins);
     }
 
@@ -413,7 +412,7 @@ final class GoalMoves {
                 .flatMap(situation::targets)
                 .filter(to -> !refused.refuses(to) && to.returns().mayGrow())
                 .toList();
-        Predicate<Target> room = to -> to.shareIn(goal().plan()) > to.heldBp();
+        Predicate<Target> room = to -> fullBp(to) > to.heldBp();
         // With manual failback, a return that an operator approved does not wait for the approval of another one.
         List<Target> begun = ready.stream().filter(room.and(Target::returning)).toList();
         if (failback.mode() == FailbackSpec.Mode.MANUAL && !begun.isEmpty()) {
@@ -431,7 +430,7 @@ final class GoalMoves {
             return Shares.WHOLE;
         }
         boolean first = to.state() instanceof TargetState.Out && to.heldBp() < failback.firstStepBp();
-        return first ? failback.firstStepBp() : to.heldBp() + failback.stepMaxBp();
+        return Math.min(fullBp(to), first ? failback.firstStepBp() : to.heldBp() + failback.stepMaxBp());
     }
 
     /** A return begins only if more than its first step has room; otherwise the limit that allows too little. */
@@ -471,7 +470,12 @@ final class GoalMoves {
         // A target with weight has no goal while others use all of its capacity.
         // With one answer, a target without users is back only when the region has reached its goal.
         boolean back = target.heldBp() > 0 || target.weight() == 0 || (situation.oneAnswer() && arrived(region));
-        return back && target.heldBp() + ROUNDING_BP >= target.shareIn(goal().plan());
+        return back && target.heldBp() + ROUNDING_BP >= fullBp(target);
+    }
+
+    /** The share with which a return ends. */
+    private int fullBp(Target to) {
+        return Math.min(to.plannedMaxBp(), to.shareIn(goal().plan()));
     }
 
     private boolean arrived(RegionId region) {

@@ -36,7 +36,7 @@ public final class NextMove {
 
     /**
      * Whether planning gives the same result as in an earlier situation, in which it moved nothing. So it does while users are
-     * on healthy edges, the others fail or are drained, and only the numbers of probes have changed: these decide only about
+     * on targets without errors, the others fail or are drained, and only the numbers of probes have changed: these decide only about
      * targets that have users and fail, or that users may return to.
      */
     @SuppressWarnings("ReferenceEquality") // an equal but different configuration only costs one more plan
@@ -46,16 +46,16 @@ public final class NextMove {
                 && !situation.now().isBefore(before.now())
                 && situation.equals(before.at(situation.verdicts(), situation.now()));
         return same
-                && situation.allTargets().stream()
+                && before.allTargets().stream()
                         .allMatch(target -> numbersDecideNothing(target)
-                                && target.verdict().sameConclusion(before.verdict(target.region(), target.cdn())))
+                                && target.verdict().sameConclusion(situation.verdict(target.region(), target.cdn())))
                 && situation.now().isBefore(notBefore(before));
     }
 
     private static boolean numbersDecideNothing(Target target) {
         return target.leaving()
                 ? target.heldBp() == 0
-                : target.in() && target.healthy() && (target.edge() || !target.standsIn());
+                : target.in() && target.healthy() && !TargetComparison.hasErrors(target.verdict());
     }
 
     private static boolean steady(Target target) {

@@ -1,5 +1,7 @@
 package dev.trimtab.core.plan;
 
+import dev.trimtab.core.gate.OriginGate;
+import dev.trimtab.core.health.Verdict;
 import dev.trimtab.core.intervention.Intervention;
 import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.RegionId;
@@ -33,6 +35,8 @@ public final class Planner {
 
     /** Smaller moves wait. */
     private static final int MOVE_MIN_BP = 100;
+
+    private static final Set<Why> CAN_WAIT = Set.of(Why.RELIEF, Why.REBALANCE, Why.RETURN);
 
     private final Situation given;
     /** In which each region has one answer, where a provider can only hold one. */
@@ -181,10 +185,42 @@ public final class Planner {
             situation.allTargets().stream()
                     .filter(target -> situation.gates().containsKey(target.cdn())
                             && target.spec().veto().isEmpty())
-                    .filter(target -> plan.shares().values().stream().anyMatch(shares -> shares.of(target.cdn()) > 0))
+                    .filter(target -> plan.shares().values().stream().anyMatch(shares -> shares.of(target.cdn()) > 0)
+                            || (more && keepsOpening(situation, target)))
                     .forEach(target -> used.add(target.cdn()));
         }
         return used;
+    }
+
+    /** Whether a gate is opening while users still get errors. The verdict on a partial fault changes faster than a gate opens. */
+    private static boolean keepsOpening(Situation situation, Target origin) {
+        return situation.gates().get(origin.cdn()) instanceof OriginGate.Opening
+                && situation
+                        .probed(origin.region())
+                        .anyMatch(from -> from.heldBp() > 0
+                                && from.is(Verdict.State.DEGRADED)
+                                && !from.verdict().slowOnly());
+    }
+
+    /**
+     * What a failover would do with the users of one target, if capacities and safety rules allowed everything.
+     *
+     * @param to where they would go
+     * @param stays why they would stay; empty when they may go, or the target does not fail
+     */
+    public record Failover(List<CdnId> to, Optional<String> stays) {
+        public static Failover of(Situation situation, RegionId region, CdnId from) {
+            return new Departures(situation, region, Refused.NOTHING)
+                    .failovers().stream()
+                            .filter(departure -> departure.users().from().equals(Optional.of(from)))
+                            .findFirst()
+                            .map(departure -> new Failover(
+                                    departure.users().to().stream()
+                                            .flatMap(List::stream)
+                                            .toList(),
+                                    departure.stays()))
+                            .orElse(new Failover(List.of(), Optional.empty()));
+        }
     }
 
     /** The moves that this reason asks for; empty when there are none. */
@@ -193,7 +229,7 @@ public final class Planner {
         if ((why == Why.FIRST) != situation.current().isEmpty()) {
             return Optional.empty();
         }
-        if (why.compareTo(Why.OPERATOR) > 0 && towardsGoal.removedIsLast()) {
+        if (CAN_WAIT.contains(why) && towardsGoal.removedIsLast()) {
             return Optional.empty();
         }
         Optional<Proposal> proposed = switch (why) {

@@ -15,6 +15,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -108,11 +109,13 @@ public final class TargetComparison {
      * Until when an origin gets no users of a failing target, because a second edge has errors. That edge may soon prove
      * better, or the origin may cause the errors of both. Empty when the origin need not wait.
      *
-     * @param edges the verdicts on the edges that have users
+     * @param edges the verdicts on the other edges that have users
      */
-    public static Optional<Instant> originWaitsUntil(Verdict failing, Stream<Verdict> edges) {
-        return edges.filter(edge ->
-                        edge.state().usable() && edge.evidence().present().failed() > 0)
+    static Optional<Instant> originWaitsUntil(Verdict failing, Verdict origin, Stream<Verdict> edges) {
+        boolean suspect = origin.evidence().present().failed() > 0
+                && !failing.evidence().last().allFailed();
+        return edges.filter(edge -> (edge.state().usable() || suspect)
+                        && edge.evidence().present().failed() > 0)
                 .filter(edge -> !clearlyBetter(failing, edge))
                 .findFirst()
                 .map(any -> failing.downSince().plus(ORIGIN_WAITS_MAX));
@@ -206,6 +209,23 @@ public final class TargetComparison {
 
     private static boolean farAbove(ProbeCounts left, ProbeCounts taken) {
         return left.standardErrorsAbove(taken) >= BEYOND_CHANCE;
+    }
+
+    /** Whether, in one of the recent periods, a target fails more often than normal, and more often than another one. */
+    static boolean hasMoreErrors(Verdict target, Verdict other) {
+        return periodsWithErrors(target.evidence())
+                .anyMatch(period -> period.apply(target.evidence()).ratio()
+                        > period.apply(other.evidence()).ratio());
+    }
+
+    /** Whether a target fails more often than normal, if only in one network. */
+    static boolean hasErrors(Verdict target) {
+        return periodsWithErrors(target.evidence()).findAny().isPresent();
+    }
+
+    private static Stream<Function<Evidence, ProbeCounts>> periodsWithErrors(Evidence evidence) {
+        return Stream.<Function<Evidence, ProbeCounts>>of(Evidence::last, Evidence::present, Evidence::fresh)
+                .filter(period -> period.apply(evidence).exceeds(evidence.cleanLimit(), FAILS_TOO_ALPHA));
     }
 
     /** Whether a partial move helps: certainly fewer requests fail, or they are answered much faster. */

@@ -7,6 +7,7 @@ import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.ProviderId;
 import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.plan.ShareDivision;
+import dev.trimtab.core.plan.Situation;
 import dev.trimtab.core.plan.TargetStates;
 import dev.trimtab.core.records.Publication;
 import dev.trimtab.core.safety.Decision;
@@ -18,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
  * State and decision of one name after a round, as shown by API, command line and metrics.
@@ -45,6 +47,23 @@ public record NameView(
     /** The regions with separate verdicts and plans: the configured ones, if all providers support that. */
     public List<RegionId> regions() {
         return verdicts.isEmpty() ? spec.regions() : List.copyOf(verdicts.keySet());
+    }
+
+    /** What the planner knows of the name, except its last change and the gates of origins. */
+    public Situation situation(RoundView round) {
+        return new Situation(
+                round.spec(),
+                spec,
+                regions(),
+                verdicts,
+                new Interventions(interventions),
+                publication.map(Publication::plan),
+                Optional.empty(),
+                targetStates,
+                division,
+                round.signals(),
+                new TreeMap<>(),
+                round.at());
     }
 
     /** The verdicts on a CDN, one for each region that has one. */

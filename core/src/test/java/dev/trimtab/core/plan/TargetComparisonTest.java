@@ -136,9 +136,9 @@ class TargetComparisonTest {
     void the_origin_waits_for_an_edge_with_errors_one_minute_at_most() {
         Verdict failing = present(4, 12);
 
-        assertThat(TargetComparison.originWaitsUntil(failing, Stream.of(present(0, 6))))
+        assertThat(TargetComparison.originWaitsUntil(failing, present(0, 0), Stream.of(present(0, 6))))
                 .contains(failing.since().plusSeconds(60));
-        assertThat(TargetComparison.originWaitsUntil(failing, Stream.of(present(0, 0))))
+        assertThat(TargetComparison.originWaitsUntil(failing, present(0, 0), Stream.of(present(0, 0))))
                 .isEmpty();
     }
 

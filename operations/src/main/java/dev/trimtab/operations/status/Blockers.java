@@ -8,7 +8,7 @@ import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.name.Shares;
 import dev.trimtab.core.plan.Move;
 import dev.trimtab.core.plan.Plan;
-import dev.trimtab.core.plan.TargetComparison;
+import dev.trimtab.core.plan.Planner;
 import dev.trimtab.core.plan.TargetState;
 import dev.trimtab.core.records.Publication;
 import dev.trimtab.core.safety.Decision;
@@ -118,7 +118,7 @@ final class Blockers {
         if (!ours()) {
             return freeze().or(() -> usable().isEmpty() ? Optional.of(noneWorks()) : foreign());
         }
-        return wantedBp() < users.plannedBp() ? heldMove() : Optional.of(afterMoveInVain(users, noMove(users)));
+        return wantedBp() < users.plannedBp() ? heldMove() : Optional.of(afterMoveInVain(users, noMove()));
     }
 
     private Optional<Blocker> move(Impact impact, List<CdnId> better) {
@@ -263,8 +263,11 @@ final class Blockers {
         return round.spec().cdn(cdn).kind() == CdnKind.EDGE;
     }
 
+    /** A target is also out if it failed without users. Then it has no weight, or no plan followed. */
     private boolean leftJustBefore(CdnId cdn, Instant failed) {
         return name.targetStates().of(region, cdn).state() instanceof TargetState.Out out
+                && name.spec().target(cdn).orElseThrow().weight(region) > 0
+                && !name.publication().orElseThrow().at().isBefore(out.since())
                 && out.since().isBefore(failed)
                 && failed.isBefore(out.since().plus(LOAD_FOLLOWS));
     }
@@ -376,7 +379,7 @@ final class Blockers {
         boolean asked = drain(target).isPresent();
         return unwritable()
                 .or(() -> wantedBp() > 0 ? drained(usable()) : Optional.empty())
-                .or(() -> wantedBp() >= users.plannedBp() ? Optional.of(noMove(users)) : Optional.empty())
+                .or(() -> wantedBp() >= users.plannedBp() ? Optional.of(noMove()) : Optional.empty())
                 .or(() -> name.decision().heldBy().filter(any -> asked).map(this::rule))
                 .orElseGet(this::onlyOnRequest)
                 .observed();
@@ -471,11 +474,25 @@ final class Blockers {
     }
 
     /** The planner keeps the users on the target. */
-    private Blocker noMove(FailingShare users) {
+    private Blocker noMove() {
         List<CdnId> usable = usable();
-        return pin().or(() -> drained(usable))
-                .or(() -> usable.isEmpty() ? Optional.of(noneWorks()) : justRecovered(usable, users.since()))
-                .orElseGet(() -> full(usable) ? capacity(usable) : unproven(usable));
+        return pin().or(() -> drained(usable)).orElseGet(() -> usable.isEmpty() ? noneWorks() : plannersReason(usable));
+    }
+
+    /** If the planner has targets for the users, only their capacity keeps them. */
+    private Blocker plannersReason(List<CdnId> usable) {
+        Planner.Failover failover = Planner.Failover.of(name.situation(round), region, target);
+        List<CdnId> full = usable.stream().filter(failover.to()::contains).toList();
+        if (!full.isEmpty()) {
+            return capacity(full);
+        }
+        return new Blocker(
+                Kind.NO_PROVEN_DESTINATION,
+                "",
+                failover.stays()
+                        .map(why -> Times.in(why, round.at()))
+                        .orElseGet(() -> Sentence.UNPROVEN.with("cdn", Phrases.cdns(usable))),
+                new Remedy.Drain(target, "", Sentence.IF_ANOTHER_WORKS.text()));
     }
 
     private Optional<Blocker> pin() {
@@ -537,71 +554,6 @@ final class Blockers {
                 .filter(plan -> FullCdns.limits(round, name).exceeded(plan).stream()
                         .anyMatch(limit -> limit.cdn().equals(other)))
                 .isEmpty();
-    }
-
-    /** Whether the users would go to one of these targets if it had room: then only capacity keeps them. */
-    private boolean full(List<CdnId> usable) {
-        SortedMap<CdnId, Verdict> verdicts = name.verdicts().getOrDefault(region, new TreeMap<>());
-        return Optional.ofNullable(verdicts.get(target))
-                .filter(failing -> usable.stream()
-                        .filter(cdn -> round.spec().cdn(cdn).veto().isEmpty())
-                        .flatMap(cdn -> Optional.ofNullable(verdicts.get(cdn)).stream())
-                        .anyMatch(other -> switch (failing.state()) {
-                            case UNHEALTHY ->
-                                TargetComparison.clearlyBetter(failing, other)
-                                        && !originWaits(failing, other, verdicts);
-                            // A sorry page, which has no verdict, is left for any target that works.
-                            case UNKNOWN -> true;
-                            case HEALTHY, DEGRADED, ORIGIN_FAULT -> false;
-                        }))
-                .isPresent();
-    }
-
-    private boolean originWaits(Verdict failing, Verdict to, SortedMap<CdnId, Verdict> verdicts) {
-        Shares held = name.publication().orElseThrow().plan().in(region);
-        Stream<Verdict> edges = verdicts.values().stream()
-                .filter(one -> held.of(one.target().cdn()) > 0
-                        && round.spec().cdn(one.target().cdn()).kind() == CdnKind.EDGE);
-        return round.spec().cdn(to.target().cdn()).kind() == CdnKind.ORIGIN
-                && TargetComparison.originWaitsUntil(failing, edges)
-                        .filter(round.at()::isBefore)
-                        .isPresent();
-    }
-
-    private Blocker unproven(List<CdnId> usable) {
-        SortedMap<CdnId, Verdict> verdicts = name.verdicts().getOrDefault(region, new TreeMap<>());
-        int held = name.publication()
-                .map(published -> published.plan().in(region).of(target))
-                .orElse(0);
-        String why = Optional.ofNullable(verdicts.get(target))
-                .flatMap(failing -> TargetComparison.noneProven(round.spec(), name.spec(), failing, verdicts, held))
-                .orElse(Sentence.UNPROVEN.with("cdn", Phrases.cdns(usable)));
-        return new Blocker(
-                Kind.NO_PROVEN_DESTINATION, "", why, new Remedy.Drain(target, "", Sentence.IF_ANOTHER_WORKS.text()));
-    }
-
-    /** An edge that failed recently gets users only after it was healthy for one TTL. */
-    private Optional<Blocker> justRecovered(List<CdnId> usable, Instant failed) {
-        Shares planned =
-                name.publication().map(published -> published.plan().in(region)).orElseThrow();
-        for (CdnId cdn : usable) {
-            if (planned.of(cdn) == 0
-                    && name.targetStates().of(region, cdn).afterFault()
-                    && name.targetStates().of(region, cdn).state() instanceof TargetState.Out out
-                    && out.cleanSince().isPresent()) {
-                Instant clean = out.cleanSince().get();
-                Instant from = (clean.isAfter(failed) ? clean : failed)
-                        .plus(name.spec().ttl());
-                if (round.at().isBefore(from)) {
-                    return Optional.of(new Blocker(
-                            Kind.NO_PROVEN_DESTINATION,
-                            "",
-                            Sentence.FAILED_TOO.with("cdn", cdn, "from", Times.of(from, round.at())),
-                            new Remedy.Drain(target, "", Sentence.IF_IT_WORKS.with("cdn", cdn))));
-                }
-            }
-        }
-        return Optional.empty();
     }
 
     private Blocker noQuorum(String why) {

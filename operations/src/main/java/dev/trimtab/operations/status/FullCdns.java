@@ -6,7 +6,6 @@ import dev.trimtab.core.intervention.Interventions;
 import dev.trimtab.core.name.Shares;
 import dev.trimtab.core.plan.CapacityLimits;
 import dev.trimtab.core.plan.Plan;
-import dev.trimtab.core.plan.Situation;
 import dev.trimtab.core.records.Publication;
 import dev.trimtab.core.spec.CdnSpec;
 import dev.trimtab.core.status.NameView;
@@ -20,7 +19,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 
 /** Finds CDNs that have more users than they can serve. Trimtab moves users to others as far as these have room. */
 final class FullCdns {
@@ -63,20 +61,7 @@ final class FullCdns {
     }
 
     static CapacityLimits limits(RoundView round, NameView name) {
-        return new Situation(
-                        round.spec(),
-                        name.spec(),
-                        name.regions(),
-                        name.verdicts(),
-                        Interventions.NONE,
-                        name.publication().map(Publication::plan),
-                        Optional.empty(),
-                        name.targetStates(),
-                        name.division(),
-                        round.signals(),
-                        new TreeMap<>(),
-                        round.at())
-                .limits();
+        return name.situation(round).with(Interventions.NONE).limits();
     }
 
     /** Most CDNs have no limit, and ten thousand names are checked often. */

@@ -68,7 +68,6 @@ public enum Sentence {
     DRAINED("{cdn} is healthy, but drained by {actor} ({reason})"),
     FULL("{cdn} cannot take more users"),
     UNPROVEN("Nothing proves that {cdn} would do better"),
-    FAILED_TOO("{cdn} just recovered, and gets no users before {from}"),
     MOVED_IN_VAIN("{cdn} failed after taking the users of {source}, whose probe may be wrong"),
     ALL_FAIL("Check what they share: {suspects}"),
     CHECK_CERTIFICATES("the certificates, or the agents' CA certificates and clocks"),

@@ -150,6 +150,92 @@ class ExpectedSharesTest {
                 """.formatted(seed))).isEqualTo(Map.of("b", 5_000, "o", 5_000));
     }
 
+    @Test
+    void no_rebalancing_sends_users_to_the_edge_that_their_relief_avoided() {
+        assertThat(lastShares("""
+                settings default probes=2 networks=3
+                edge a weight=50 capacity=60%
+                edge b weight=50 capacity=60%
+                edge c weight=50
+                origin o capacity=40%
+                3m fail a 10% *
+                3m fail c 50% * only=network
+                seed 47
+                end 15m
+                """)).containsEntry("a", 1_666).containsEntry("c", 3_333);
+    }
+
+    @Test
+    void a_gate_opens_although_the_verdict_on_a_partial_fault_keeps_changing() {
+        assertThat(lastShares("""
+                settings default probes=2 networks=4
+                edge a weight=50
+                edge b weight=0
+                edge c weight=50 capacity=60%
+                origin o gate
+                3m fail a 50% *
+                3m fail b 80% *
+                3m fail c 80% * only=network
+                seed 39
+                end 10m
+                """)).isEqualTo(Map.of("c", 6_000, "o", 4_000));
+    }
+
+    @Test
+    void users_do_not_pass_through_the_sorry_page_on_their_way_to_the_origin() {
+        var answers = Judge.run(CaseText.read("""
+                region default 100%
+                settings default probes=2 networks=5
+                edge a weight=50
+                edge b weight=50 capacity=60%
+                edge c weight=50
+                origin o
+                static s
+                1m fail a 40% * only=page2
+                1m fail b 40% * only=page2
+                1m fail c 40% * only=page2
+                1m fail o 40% * only=page2
+                3m fail a 100% *
+                3m fail b 80% *
+                3m fail c 80% *
+                seed 173
+                end 6m
+                """)).shares();
+
+        assertThat(answers).allSatisfy(answer -> assertThat(answer.bp()).doesNotContainKey("s"));
+        assertThat(answers.getLast().bp()).containsKey("o").doesNotContainKey("a");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3, 1", "3, 3", "5, 3"})
+    void the_last_failures_of_an_outage_do_not_restart_the_hold_down(int networks, int probes) {
+        assertThat(lastShares("""
+                settings default networks=%d probes=%d
+                edge a weight=50
+                edge b weight=50
+                1m fail a 100%% *
+                5m fail a 0%% *
+                end 27m
+                """.formatted(networks, probes))).containsEntry("a", 100);
+    }
+
+    /** With these seeds, both CDNs are unhealthy before the origin is. */
+    @ParameterizedTest
+    @ValueSource(ints = {5, 21})
+    void a_page_that_begins_to_fail_at_the_origin_sends_no_users_there(int seed) {
+        assertThat(lastShares("""
+                settings default probes=3
+                edge a weight=50
+                edge b weight=50
+                origin o
+                1m fail a 45%% * only=page2
+                1m fail b 45%% * only=page2
+                1m fail o 45%% * only=page2
+                seed %d
+                end 5m
+                """.formatted(seed))).isEqualTo(Map.of("a", 5_000, "b", 5_000));
+    }
+
     private static Map<String, Integer> lastShares(String text) {
         return Judge.run(CaseText.read("region default 100%\n" + text))
                 .shares()
