@@ -32,6 +32,9 @@ final class GoalMoves {
     /** Where a limit cuts shares, they follow demand and cache hit ratio only when they change by this much. */
     private static final int CHANGE_MIN_BP = 250;
 
+    /** A smaller change is written if it takes this part of its load from a full edge. For a small CDN, a few users are many. */
+    private static final double OVERLOAD_MIN = 0.04;
+
     /** Differences by rounding are no reason for a write. */
     private static final int ROUNDING_BP = 10;
 
@@ -79,8 +82,12 @@ final class GoalMoves {
                 || !limits.exceeded(weighted).isEmpty()
                 || reachable.limited()
                 || !situation.signals().equals(LoadSignals.NONE);
-        Predicate<Plan> worthAWrite = plan -> same.shares().keySet().stream()
-                .anyMatch(region -> !small(region, same.in(region), plan.in(region), limited));
+        List<CapacityLimits.Limit> fullEdges =
+                limits.exceeded(same).stream().filter(limit -> !limit.origin()).toList();
+        Predicate<Plan> worthAWrite = plan -> !(limited && situation.justChanged(Why.REBALANCE))
+                && (excess(fullEdges, same) - excess(fullEdges, plan) >= OVERLOAD_MIN
+                        || same.shares().keySet().stream()
+                                .anyMatch(region -> !small(region, same.in(region), plan.in(region), limited)));
         Plan allowed = relieved(refused, weighted, Recovered.ALLOWED);
         Plan offered = failback.mode() == FailbackSpec.Mode.MANUAL
                 ? same.inWholeParts(relieved(refused, weighted, Recovered.IF_APPROVED))
@@ -207,7 +214,6 @@ final class GoalMoves {
     private boolean small(RegionId region, Shares before, Shares after, boolean limited) {
         int least = limited || pauses() ? Math.min(CHANGE_MIN_BP, failback.stepMaxBp()) : ROUNDING_BP;
         return before.equals(after)
-                || (limited && situation.justChanged(Why.REBALANCE))
                 || (before.movedTo(after) < least
                         && before.bp().keySet().equals(after.bp().keySet())
                         && situation

@@ -211,14 +211,18 @@ final class WholeCaseChecks {
                 // A pin may be written late when the DNS provider fails.
                 || !now.writable()
                 || now.configuration().holdsOneAnswer()
-                || now.regions().stream().anyMatch(region -> removedWithoutRoom(now, region))
                 || !now.capacitiesSuffice()) {
             return;
         }
         for (Cdn cdn : now.configuration().cdns()) {
             double load = now.load(cdn.name(), now.split());
             double was = now.load(cdn.name(), now.splitBefore());
-            if ((exact || cdn.kind() == Cdn.Kind.EDGE) && load > now.limit(cdn.name()) + 0.3 && load > was + 0.3) {
+            boolean forced = now.regions().stream()
+                    .anyMatch(region -> now.gained(region, cdn.name()) > 0 && removedWithoutRoom(now, region));
+            if (!forced
+                    && (exact || cdn.kind() == Cdn.Kind.EDGE)
+                    && load > now.limit(cdn.name()) + 0.3
+                    && load > was + 0.3) {
                 String seen = cdn.name() + " gets " + percent((int) Math.round(100 * load))
                         + " of all requests, its limit is " + percent((int) Math.round(100 * now.limit(cdn.name())));
                 findings.add(Rule.OVERLOAD, at(now, "all regions", seen));
