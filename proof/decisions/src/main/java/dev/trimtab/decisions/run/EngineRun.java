@@ -122,7 +122,7 @@ public final class EngineRun {
 
     /**
      * Agents probe once per interval. After a failure, all of them probe again a second later, as real agents do after a
-     * suspicion. Rounds follow each probe and each event, and fill the time between.
+     * suspicion. Rounds follow each probe and each event, and at least every five seconds, so that the lease lasts.
      */
     public Trace run() {
         Deque<CaseEvent> coming = new ArrayDeque<>(request.events());
@@ -139,7 +139,7 @@ public final class EngineRun {
             } else if (phase == 1 && suspicion) {
                 agents.probe(spec, ProbeResult.Turn.SUSPICION, second);
             }
-            if (news || phase <= 2 || phase == request.interval() / 2) {
+            if (news || phase <= 2 || phase % 5 == 0) {
                 agents.reports(second).forEach(report -> controller.feed().receive(report, now()));
                 record(controller.compete(now()));
             }
