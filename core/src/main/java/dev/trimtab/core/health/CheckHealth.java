@@ -152,7 +152,7 @@ public record CheckHealth(
 
     /**
      * Number of probes newer than the newest run of {@code fall} failures. An outage that is over must not count as a
-     * brownout, nor must its end when only that is left among these probes. A run at the end of the memory may be such an end.
+     * brownout, even if only its last failures are among these probes. A run that reaches the oldest bit may be longer.
      */
     static int sinceOutage(int memory, int probes, int fall) {
         for (int i = Integer.numberOfTrailingZeros(memory); i < probes; i++) {

@@ -191,11 +191,27 @@ final class FailureStats {
             return newest;
         }
         ProbeCounts all = trimmed(trim, worstFirst(network -> network.halfHour));
-        if (!halfHourExceeds(limit, all) || over(newest, all)) {
+        if (!halfHourExceeds(limit, all) || over(newest.ratio() > limit ? newest : extended(newest, trim), all)) {
             return ProbeCounts.NONE;
         }
         ProbeCounts later = trimmed(trim, worstFirst(newest(minutesSinceFault())));
         return halfHourExceeds(limit, later) ? later : ProbeCounts.NONE;
+    }
+
+    /**
+     * The window and the minutes without failures before it. The window alone would prove less and less that a fault is over,
+     * because the ratio of the half hour falls.
+     */
+    private ProbeCounts extended(ProbeCounts inWindow, int trim) {
+        ProbeCounts longest = inWindow;
+        for (int minutes = windowMinutes + 1; minutes < minutesSinceOutage; minutes++) {
+            ProbeCounts longer = trimmed(trim, worstFirst(newest(minutes)));
+            if (longer.failed() > inWindow.failed()) {
+                break;
+            }
+            longest = longer;
+        }
+        return longest;
     }
 
     private Function<NetworkCounts, ProbeCounts> newest(int minutes) {
