@@ -7,7 +7,6 @@ import dev.trimtab.core.health.Verdict;
 import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.name.Shares;
-import dev.trimtab.core.plan.TargetComparison;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.SplittableRandom;
@@ -115,17 +114,10 @@ class ProvenDestinationTest {
         };
         all.run(Duration.ofMillis(5_500));
         assertThat(all.served).hasSize(1);
-        assertThat(TargetComparison.noneProven(
-                        all.spec,
-                        all.name().spec(),
-                        verdict(all, A),
-                        all.name().verdicts().get(RegionId.DEFAULT),
-                        5_000))
-                .get()
-                .asString()
-                .startsWith("edge-a keeps 50 % of the users")
+        assertThat(all.name().decision().because())
+                .startsWith("users stay on a failing target")
+                .contains("edge-a keeps 50 % of the users")
                 .contains("edge-b passed in 1 of 2 networks after edge-a began to fail, 2 needed");
-        assertThat(all.name().decision().because()).contains("users stay on a failing target");
 
         all.lose("v1");
         all.run(Duration.ofMinutes(2));

@@ -32,6 +32,9 @@ final class Departures {
     /** A target that users left longer ago may take them at once. */
     static final Duration JUST_LEFT = Duration.ofMinutes(5);
 
+    /** Edges that failed because of their origin count as working at most so much later than the origin. */
+    private static final Duration EDGES_FOLLOW = Duration.ofMinutes(2);
+
     /** Below this failure ratio the real page serves users better than a sorry page. */
     private static final double NEARLY_ALL = 0.9;
 
@@ -87,17 +90,44 @@ final class Departures {
     List<Departure> failovers() {
         return each(from -> {
             if (from.sorryPage()) {
-                return leave(
-                        from,
-                        from.heldBp(),
-                        ranked(Departures::mostlyWorks, to -> to.in() || (to.healthy() && to.rested())),
-                        Optional::empty);
+                return fromSorryPage(from);
             }
             if (from.is(Verdict.State.ORIGIN_FAULT)) {
                 return leave(from, from.heldBp(), ranked(sorryPageOrBetter(from.verdict())), Optional::empty);
             }
             return from.unhealthy() ? failover(from) : Optional.empty();
         });
+    }
+
+    private Optional<Departure> fromSorryPage(Target page) {
+        List<List<CdnId>> to = ranked(
+                other -> mostlyWorks(other) && !awaitsEdges(other),
+                other -> other.in() || (other.healthy() && other.rested()));
+        return leave(
+                page,
+                page.heldBp(),
+                to,
+                () -> targets()
+                        .filter(origin -> mostlyWorks(origin) && awaitsEdges(origin))
+                        .findFirst()
+                        .map(origin -> page + " keeps " + Shares.percent(page.heldBp()) + " until "
+                                + edgesFollowBy(origin).truncatedTo(ChronoUnit.SECONDS)
+                                + " at the latest: " + origin + " works again, and an edge is recovering"));
+    }
+
+    /** Whether an origin has just recovered, and an edge is about to. From the origin, users would return to it only in steps. */
+    private boolean awaitsEdges(Target origin) {
+        return !origin.edge()
+                && origin.weight() == 0
+                && !situation.reached(edgesFollowBy(origin))
+                && targets()
+                        .filter(edge -> edge.edge() && !edge.drained() && !mostlyWorks(edge))
+                        .map(edge -> edge.verdict().evidence().last())
+                        .anyMatch(last -> last.probes() > 0 && last.ratio() <= HALF);
+    }
+
+    private static Instant edgesFollowBy(Target origin) {
+        return origin.verdict().sameUseSince().plus(EDGES_FOLLOW);
     }
 
     /** The sorry pages that are due and, if there are any, the targets for which users would leave them at once. */
@@ -131,25 +161,40 @@ final class Departures {
         Predicate<Target> unproven = other -> awaitsProbe(failing, other);
         Optional<Target> awaited = awaitedEdge(ranked(unproven.or(better)), unproven);
         List<List<CdnId>> to = ranked(unproven.negate().and(better).and(other -> other.edge() || awaited.isEmpty()));
-        return leave(
-                from,
-                from.heldBp(),
-                to,
-                () -> TargetComparison.noneProven(
-                                situation.spec(), situation.name(), failing, situation.verdicts(region), from.heldBp())
-                        .or(() -> awaited.map(
-                                edge -> keeps + " until the next probe of " + edge + ", which comes before an origin ("
-                                        + edge.verdict().proof().sentence(edge.cdn(), from.cdn()) + ")"))
-                        .or(() -> excluded(failing)
-                                .map(other -> keeps + ": " + other + " works, but is drained or excluded"))
-                        .or(
-                                () -> targets()
-                                        .flatMap(other -> originWaitsUntil(failing, other).stream())
-                                        .findFirst()
-                                        .map(
-                                                until -> keeps + " until " + until.truncatedTo(ChronoUnit.SECONDS)
-                                                        + " if its outage lasts: another edge has errors too, and the origin may be their cause"))
-                        .or(() -> Optional.of(keeps + ": no other target is clearly better")));
+        return leave(from, from.heldBp(), to, () -> Optional.of(keeps + whyStay(from, awaited)));
+    }
+
+    /** The end of the sentence that begins with the share that a failing target keeps. */
+    private String whyStay(Target from, Optional<Target> awaited) {
+        Function<Target, String> proof = other -> other.verdict().proof().sentence(other.cdn(), from.cdn());
+        List<Target> others = situation
+                .probed(region)
+                .filter(other -> !other.cdn().equals(from.cdn()))
+                .toList();
+        if (!others.isEmpty()
+                && others.stream()
+                        .noneMatch(other ->
+                                other.usable() && other.verdict().proof().covers(from.cdn()))) {
+            return " of the users, because no other target is proven to work ("
+                    + others.stream().map(proof).collect(Collectors.joining("; ")) + ")";
+        }
+        if (awaited.isPresent()) {
+            return " until the next probe of " + awaited.get() + ", which comes before an origin ("
+                    + proof.apply(awaited.get()) + ")";
+        }
+        for (Target other : others) {
+            if (TargetComparison.clearlyBetter(from.verdict(), other.verdict())
+                    && (other.drained() || other.barred().isPresent())) {
+                return ": " + other + " works, but may take no users ("
+                        + other.barred().orElse("it is drained") + ")";
+            }
+        }
+        return others.stream()
+                .flatMap(other -> originWaitsUntil(from.verdict(), other).stream())
+                .findFirst()
+                .map(until -> " until " + until.truncatedTo(ChronoUnit.SECONDS)
+                        + " if its outage lasts: another edge has errors too, and the origin may be their cause")
+                .orElse(": no other target is clearly better");
     }
 
     /** Until when a better origin gets no users yet; empty for other targets. */
@@ -164,14 +209,6 @@ final class Departures {
                 .map(Target::verdict);
         return TargetComparison.originWaitsUntil(failing, to.verdict(), edges)
                 .filter(until -> !situation.reached(until));
-    }
-
-    /** A target that would serve the users better, but may not take any. */
-    private Optional<Target> excluded(Verdict failing) {
-        return targets()
-                .filter(other -> other.drained() || other.barred().isPresent())
-                .filter(other -> TargetComparison.clearlyBetter(failing, other.verdict()))
-                .findFirst();
     }
 
     /** Whether a working edge lacks only its proof, and its next probe may still bring that. */
@@ -426,9 +463,20 @@ final class Departures {
             return large ? 0 : held;
         }
         int configured = from.configuredBp();
-        int step = Math.max(situation.failback().stepMaxBp(), STEP_TIMES * (configured - held));
+        int step = Math.max(situation.failback().stepMaxBp(), STEP_TIMES * movedBp(from));
         int least = large ? Math.min(situation.failback().firstStepBp(), configured / 2) : configured / 2;
         return Math.max(Math.min(least, held), held - step);
+    }
+
+    /** What partial moves have taken from a target. If it had the users of others, too, these have got them back. */
+    private int movedBp(Target from) {
+        int back = from.state() instanceof TargetState.Eased
+                ? targets()
+                        .filter(to -> to.returning() && alternative(from, to))
+                        .mapToInt(Target::heldBp)
+                        .sum()
+                : 0;
+        return Math.max(back, from.configuredBp() - from.heldBp());
     }
 
     private boolean inSteps(Target from) {

@@ -230,22 +230,27 @@ final class GoalMoves {
                 && !situation.reached(under.steppedAt().plus(soon)));
     }
 
-    /** The largest share of a target without a return. */
+    /** The largest share of a target without a return. A standby gets more only in a failover. */
     private int mayGain(Target to) {
         if (!to.in() || !to.healthy() || signal(to).isPresent()) {
             return 0;
         }
-        return Math.min(to.plannedMaxBp(), worseForDisplaced(to) ? to.configuredBp() : trustedBp(to));
+        if (to.weight() == 0) {
+            return to.spec().warmBp();
+        }
+        // With one answer, any gain moves all users.
+        int own = situation.oneAnswer() ? 0 : to.configuredBp();
+        return worseForDisplaced(to) ? own : trustedBp(to);
     }
 
-    /** Whether users have left a target with a fault, and this one fails more than one that took them. */
+    /** Whether users are away from a target, and this one has more errors than one that would give it users. */
     private boolean worseForDisplaced(Target to) {
         List<Target> all = situation.probed(to.region()).toList();
-        return all.stream().anyMatch(left -> left.weight() > 0 && !left.in() && !left.healthy())
+        return all.stream().anyMatch(left -> left.weight() > 0 && !left.in())
                 && all.stream()
-                        .anyMatch(took -> took.heldBp() > took.shareIn(goal().plan())
-                                && took.usable()
-                                && TargetComparison.hasMoreErrors(to.verdict(), took.verdict()));
+                        .anyMatch(from -> from.heldBp() > from.shareIn(goal().plan())
+                                && from.usable()
+                                && TargetComparison.hasMoreErrors(to.verdict(), from.verdict()));
     }
 
     /** Why signals keep a target in use from getting more users. */
@@ -479,9 +484,12 @@ final class GoalMoves {
         return back && target.heldBp() + ROUNDING_BP >= fullBp(target);
     }
 
-    /** The share with which a return ends. */
+    /** The share with which a return ends. An origin without a weight gets users only from a failing or full target. */
     private int fullBp(Target to) {
-        return Math.min(to.plannedMaxBp(), to.shareIn(goal().plan()));
+        int planned = to.shareIn(goal().plan());
+        return to.edge() || to.weight() > 0
+                ? planned
+                : Math.min(planned, to.spec().warmBp());
     }
 
     private boolean arrived(RegionId region) {

@@ -72,7 +72,11 @@ record GoalShares(Situation situation, Plan plan, boolean limited, boolean enoug
 
     /** A target that users left counts as failing until it is healthy: between two faults it often is DEGRADED. */
     private static boolean fails(Target target) {
-        return !target.sorryPage() && (target.unhealthy() || (target.is(Verdict.State.DEGRADED) && empty(target)));
+        return !target.sorryPage()
+                && (target.unhealthy()
+                        || (target.is(Verdict.State.DEGRADED)
+                                && empty(target)
+                                && !target.returns().slowButNeeded()));
     }
 
     /** Whether no users can return yet, while an origin or a standby serves them: others should have them until then. */

@@ -123,7 +123,7 @@ final class ReturnConditions {
     }
 
     private boolean clean() {
-        return target.healthy() && !fails(CLEAN_ALPHA);
+        return (target.healthy() || slowButNeeded()) && !fails(CLEAN_ALPHA);
     }
 
     /** Whether more requests fail than normal (5 × baseline, at least 1 %), with this probability of an error. */
@@ -166,7 +166,7 @@ final class ReturnConditions {
 
     /** Whether health and latency of the CDN allow more users. */
     private boolean works() {
-        return target.healthy() && !fails(STEP_ALPHA) && !slow();
+        return (target.healthy() || slowButNeeded()) && !fails(STEP_ALPHA) && !slow();
     }
 
     /** Whether the configured window for returns is open. Without a window it always is. */
@@ -175,7 +175,22 @@ final class ReturnConditions {
     }
 
     private boolean slow() {
-        return target.verdict().evidence().latencyFactor() > TargetComparison.LATENCY_LIMIT;
+        return target.verdict().evidence().latencyFactor() > TargetComparison.LATENCY_LIMIT && !slowButNeeded();
+    }
+
+    /**
+     * Whether an edge is only slow, no edge is healthy, and users are on an origin that is not much faster. Their load on the
+     * origin may be what slows the edges, so waiting would never end.
+     */
+    boolean slowButNeeded() {
+        return target.edge()
+                && target.verdict().slowOnly()
+                && situation.probed(target.region()).noneMatch(other -> other.edge() && other.healthy())
+                && situation
+                        .probed(target.region())
+                        .anyMatch(origin -> !origin.edge()
+                                && origin.standsIn()
+                                && !TargetComparison.gains(target.verdict(), origin.verdict()));
     }
 
     /** What the users who left the CDN wait for, and until when; empty when none wait. */

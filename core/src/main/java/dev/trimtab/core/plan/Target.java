@@ -5,7 +5,6 @@ import dev.trimtab.core.health.Verdict;
 import dev.trimtab.core.intervention.Intervention;
 import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.RegionId;
-import dev.trimtab.core.name.Shares;
 import dev.trimtab.core.spec.CdnKind;
 import dev.trimtab.core.spec.CdnSpec;
 import java.util.List;
@@ -38,11 +37,6 @@ record Target(Situation situation, RegionId region, CdnId cdn) {
         return situation
                 .name()
                 .configuredBp(region, situation.name().target(cdn).orElseThrow());
-    }
-
-    /** The most that weights and returns may give it. Without a weight, it gets more only from a failing or full target. */
-    int plannedMaxBp() {
-        return weight() > 0 ? Shares.WHOLE : spec().warmBp();
     }
 
     /** The published share, in basis points. */

@@ -4,19 +4,10 @@ import dev.trimtab.core.health.Attribution;
 import dev.trimtab.core.health.Evidence;
 import dev.trimtab.core.health.ProbeCounts;
 import dev.trimtab.core.health.Verdict;
-import dev.trimtab.core.name.CdnId;
-import dev.trimtab.core.name.Shares;
-import dev.trimtab.core.spec.CdnKind;
-import dev.trimtab.core.spec.NameSpec;
-import dev.trimtab.core.spec.Spec;
-import dev.trimtab.core.spec.TargetSpec;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import java.util.Optional;
-import java.util.SortedMap;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -109,46 +100,17 @@ public final class TargetComparison {
      * Until when an origin gets no users of a failing target, because a second edge has errors. That edge may soon prove
      * better, or the origin may cause the errors of both. Empty when the origin need not wait.
      *
+     * @param origin if more than a stray probe fails there during a partial fault, it also waits while the second edge is down
      * @param edges the verdicts on the other edges that have users
      */
     static Optional<Instant> originWaitsUntil(Verdict failing, Verdict origin, Stream<Verdict> edges) {
-        boolean suspect = origin.evidence().present().failed() > 0
+        boolean originMayBeCause = origin.evidence().present().failed() > 1
                 && !failing.evidence().last().allFailed();
-        return edges.filter(edge -> (edge.state().usable() || suspect)
+        return edges.filter(edge -> (edge.state().usable() || originMayBeCause)
                         && edge.evidence().present().failed() > 0)
                 .filter(edge -> !clearlyBetter(failing, edge))
                 .findFirst()
                 .map(any -> failing.downSince().plus(ORIGIN_WAITS_MAX));
-    }
-
-    /**
-     * Why users stay on a failing target although others are there: none of these is proven to work. Empty when the
-     * target works or has no users, or when another target is proven to work.
-     *
-     * @param verdicts of the region of {@code failing}
-     * @param heldBp share of the region's users on the failing target
-     */
-    public static Optional<String> noneProven(
-            Spec spec, NameSpec name, Verdict failing, SortedMap<CdnId, Verdict> verdicts, int heldBp) {
-        CdnId cdn = failing.target().cdn();
-        // Sorry pages have no verdict.
-        List<Verdict> others = name.targets().stream()
-                .map(TargetSpec::cdn)
-                .filter(other -> !other.equals(cdn) && spec.cdn(other).kind() != CdnKind.STATIC)
-                .sorted()
-                .flatMap(other -> Optional.ofNullable(verdicts.get(other)).stream())
-                .toList();
-        boolean proven = others.stream()
-                .anyMatch(other -> other.state().usable() && other.proof().covers(cdn));
-        if (failing.state() != Verdict.State.UNHEALTHY || heldBp == 0 || others.isEmpty() || proven) {
-            return Optional.empty();
-        }
-        return Optional.of(cdn + " keeps " + Shares.percent(heldBp)
-                + " of the users, because no other target is proven to work ("
-                + others.stream()
-                        .map(other -> other.proof().sentence(other.target().cdn(), cdn))
-                        .collect(Collectors.joining("; "))
-                + ")");
     }
 
     /** Compares the last probes, or only the verdicts when there are no counts. */

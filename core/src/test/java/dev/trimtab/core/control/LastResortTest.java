@@ -53,7 +53,7 @@ class LastResortTest {
         world.run(Duration.ofSeconds(10));
 
         assertThat(world.view().decision().because())
-                .contains("edge-a keeps 100 %: edge-b works, but is drained or excluded");
+                .contains("edge-a keeps 100 %: edge-b works, but may take no users (it is drained)");
     }
 
     @Test

@@ -39,14 +39,12 @@ class NoProvenDestinationTest {
                 + " networks after a began to fail, 2"
                 + " needed; origin passed in 0 of 3 networks after a began to fail, 2 needed)";
         assertThat(bench.reasons).contains(reason);
-        assertThat(bench.noneProven(A)).contains(reason);
-        assertThat(bench.noneProven(B)).isEmpty();
 
         passed(B, 2);
         bench.after(MOMENT);
         assertThat(bench.share(A)).isZero();
         assertThat(bench.share(B)).isEqualTo(10_000);
-        assertThat(bench.noneProven(A)).isEmpty();
+        assertThat(bench.reasons).doesNotContain(reason);
     }
 
     @Test

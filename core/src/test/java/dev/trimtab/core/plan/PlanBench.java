@@ -176,12 +176,6 @@ final class PlanBench {
                                 proof)));
     }
 
-    /** Why users stay on the CDN although others are there. */
-    Optional<String> noneProven(CdnId cdn) {
-        SortedMap<CdnId, Verdict> all = verdicts.get(RegionId.DEFAULT);
-        return TargetComparison.noneProven(spec(nameSpec()), nameSpec(), all.get(cdn), all, share(cdn));
-    }
-
     void says(CdnId cdn, Verdict.State state, double fails) {
         regions.forEach(region -> says(region, cdn, state, fails));
     }

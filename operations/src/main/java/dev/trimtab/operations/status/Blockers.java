@@ -259,15 +259,22 @@ final class Blockers {
                 .orElse(found);
     }
 
+    private int configuredBp(CdnId cdn) {
+        return name.spec()
+                .configuredShares(region)
+                .map(shares -> shares.of(cdn))
+                .orElse(0);
+    }
+
     private boolean isEdge(CdnId cdn) {
         return round.spec().cdn(cdn).kind() == CdnKind.EDGE;
     }
 
-    /** A target is also out if it failed without users. Then it has no weight, or no plan followed. */
+    /** Whether users came here from that CDN shortly before the fault. A CDN is also out if it failed without users. */
     private boolean leftJustBefore(CdnId cdn, Instant failed) {
         return name.targetStates().of(region, cdn).state() instanceof TargetState.Out out
-                && name.spec().target(cdn).orElseThrow().weight(region) > 0
-                && !name.publication().orElseThrow().at().isBefore(out.since())
+                && configuredBp(cdn) > 0
+                && name.publication().orElseThrow().plan().in(region).of(target) > configuredBp(target)
                 && out.since().isBefore(failed)
                 && failed.isBefore(out.since().plus(LOAD_FOLLOWS));
     }

@@ -237,6 +237,120 @@ class ExpectedSharesTest {
                 """.formatted(seed))).isEqualTo(Map.of("a", 5_000, "b", 5_000));
     }
 
+    @Test
+    void a_recovered_standby_takes_users_from_the_origin() {
+        assertThat(lastShares("""
+                edge a weight=100
+                edge b weight=0
+                origin o
+                1m fail a 100% *
+                1m fail b 100% *
+                3m fail b 0% *
+                end 30m
+                """)).isEqualTo(Map.of("b", 1_100, "o", 8_900));
+    }
+
+    @Test
+    void users_of_a_sorry_page_wait_for_edges_that_recover_just_after_their_origin() {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50
+                origin o
+                static s
+                1m fail a 100% *
+                1m fail b 100% *
+                1m fail o 100% *
+                5m fail o 0% *
+                5m10s fail a 0% *
+                5m10s fail b 0% *
+                end 7m
+                """)).isEqualTo(Map.of("a", 5_000, "b", 5_000));
+    }
+
+    @Test
+    void users_return_from_the_origin_to_edges_that_are_only_slow() {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50
+                origin o
+                1m fail a 100% *
+                1m fail b 100% *
+                4m fail a 0% *
+                4m fail b 0% *
+                4m slow a 170% *
+                4m slow b 170% *
+                end 31m
+                """)).isEqualTo(Map.of("a", 600, "b", 600, "o", 8_800));
+    }
+
+    @Test
+    void displaced_users_stay_on_the_better_edge_during_a_hold_down() {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50
+                edge c weight=50
+                1m fail b 100% * only=network
+                5m fail a 100% *
+                7m fail a 0% *
+                end 10m
+                """)).isEqualTo(Map.of("b", 3_333, "c", 6_667));
+    }
+
+    @Test
+    void a_single_answer_stays_on_the_edge_that_the_failover_chose() {
+        assertThat(lastShares("""
+                edge a weight=40
+                edge b weight=30
+                edge c weight=30
+                provider dns1 rfc2136
+                1m fail b 100% * only=network
+                5m fail a 100% *
+                end 7m
+                """)).containsOnlyKeys("c");
+    }
+
+    @Test
+    void the_steps_of_a_relief_grow_at_a_cdn_that_has_all_users() {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50
+                1m fail a 100% *
+                2m fail a 0% *
+                10m fail b 20% *
+                end 23m
+                seed 3
+                """)).isEqualTo(Map.of("a", 7_500, "b", 2_500));
+    }
+
+    @Test
+    void an_alarm_does_not_call_an_origin_behind_its_gate_full() {
+        assertThat(alarms("""
+                edge a weight=50
+                edge b weight=50
+                origin o gate
+                1m fail a 100% *
+                1m fail b 100% *
+                end 2m
+                """)).contains("o works, but may take no users").doesNotContain("are full");
+    }
+
+    @Test
+    void an_alarm_reports_no_move_from_a_standby_that_had_no_users() {
+        assertThat(alarms("""
+                settings default probes=2
+                edge a weight=100
+                edge b
+                0s automation recommend
+                1m fail b 100% * only=page2
+                10m fail a 100% *
+                end 11m
+                """)).contains("no other CDN works").doesNotContain("after taking the users");
+    }
+
+    private static String alarms(String text) {
+        return Judge.run(CaseText.read("region default 100%\n" + text)).alarms().toString();
+    }
+
     private static Map<String, Integer> lastShares(String text) {
         return Judge.run(CaseText.read("region default 100%\n" + text))
                 .shares()
