@@ -139,20 +139,22 @@ final class FaultAttributor {
     }
 
     /**
-     * Whether an edge is down, and certainly fails more than twice as often as another with the same origin: in all requests
-     * together, or in the worst one.
+     * Whether an edge is down, and certainly fails more than twice as often as another target with the same origin: in all
+     * requests together, or in the worst one. For one request only edges count: the origin may refuse it to CDNs alone.
      */
     private boolean hasOwnOutage(TargetEvaluation edge) {
         return edge.state() == Verdict.State.UNHEALTHY
                 && ((edge.evidence().last().allFailed()
-                                && twiceAsOften(edge, one -> one.evidence().present()))
-                        || (edge.worstRequest(2).allFailed() && twiceAsOften(edge, TargetEvaluation::worstRequest)));
+                                && twiceAsOften(edge, all, one -> one.evidence().present()))
+                        || (edge.worstRequest(2).allFailed()
+                                && twiceAsOften(edge, edges, TargetEvaluation::worstRequest)));
     }
 
-    private boolean twiceAsOften(TargetEvaluation edge, Function<TargetEvaluation, ProbeCounts> present) {
+    private static boolean twiceAsOften(
+            TargetEvaluation edge, List<TargetEvaluation> others, Function<TargetEvaluation, ProbeCounts> present) {
         ProbeCounts own = present.apply(edge);
         return own.ratio() >= STILL_FAILING_RATIO
-                && edges.stream()
+                && others.stream()
                         .filter(other -> other.state().usable())
                         .mapToDouble(other -> 2
                                 * Math.max(

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 
 /** The verdicts of one name and the baselines of its targets. Immutable. */
 public final class NameHealth {
@@ -80,18 +81,20 @@ public final class NameHealth {
                             .toList()
                     : all;
             SortedMap<CdnId, Baseline> known = baselines.getOrDefault(region, Collections.emptySortedMap());
+            BiFunction<CdnId, List<CheckView>, TargetEvaluation> evaluate = (cdn, checks) ->
+                    new TargetEvaluation(spec.cdn(cdn), name, checks, known.getOrDefault(cdn, Baseline.INITIAL), now);
             TreeMap<CdnId, Baseline> learned = new TreeMap<>();
             List<TargetEvaluation> evaluations = new ArrayList<>(name.targets().size());
             for (TargetSpec target : name.targets()) {
                 CdnId cdn = target.cdn();
                 Baseline baseline = known.getOrDefault(cdn, Baseline.INITIAL);
-                TargetEvaluation evaluation =
-                        new TargetEvaluation(spec.cdn(cdn), name, checksOf(cdn, counted), baseline, now);
+                TargetEvaluation evaluation = evaluate.apply(cdn, checksOf(cdn, counted));
                 evaluations.add(evaluation);
                 learned.put(cdn, baseline.next(evaluation, evaluatedAt, now));
             }
             nextBaselines.put(region, ImmutableMaps.sorted(learned));
-            nextVerdicts.put(region, ImmutableMaps.sorted(verdicts(name, region, evaluations, now)));
+            List<TargetEvaluation> deciding = BrokenRequests.leftOut(evaluations, evaluate);
+            nextVerdicts.put(region, ImmutableMaps.sorted(verdicts(name, region, deciding, now)));
         }
         boolean clean = true;
         for (CheckView check : all) {

@@ -1,11 +1,9 @@
 package dev.trimtab.core.health;
 
 import dev.trimtab.core.name.CdnId;
-import dev.trimtab.core.name.HostName;
 import dev.trimtab.core.name.Network;
 import dev.trimtab.core.name.ProbeId;
 import dev.trimtab.core.observe.CheckId;
-import dev.trimtab.core.spec.AddressFamily;
 import dev.trimtab.core.spec.CdnKind;
 import dev.trimtab.core.spec.CdnSpec;
 import dev.trimtab.core.spec.DetectSpec;
@@ -157,6 +155,17 @@ final class TargetEvaluation {
                         default -> " without those of the " + (quorum.networks() - 1) + " worst networks";
                     },
                     evidence.cleanLimit() * 100);
+        }
+    }
+
+    /** A target is not healthy while {@link BrokenRequests} are left out of its evaluation. */
+    void noteLeftOut(Set<CheckId.Request> broken) {
+        CheckId.Request first = broken.iterator().next();
+        Supplier<String> rest = reason;
+        reason = () -> first.probe() + " of " + first.host() + " fails at every target; without "
+                + (broken.size() == 1 ? "it" : "such probes") + ", " + rest.get();
+        if (state == Verdict.State.HEALTHY) {
+            state = Verdict.State.DEGRADED;
         }
     }
 
@@ -317,15 +326,10 @@ final class TargetEvaluation {
 
     /** The newest probes of the request that fails most often, summed over the vantages. Other requests would dilute them. */
     ProbeCounts worstRequest(int newest) {
-        record Request(HostName host, ProbeId probe, AddressFamily family) {}
-        Map<Request, ProbeCounts> byRequest = new LinkedHashMap<>();
+        Map<CheckId.Request, ProbeCounts> byRequest = new LinkedHashMap<>();
         for (CheckView one : counted) {
-            CheckId check = one.check();
             if (one.kind().userPath() && one.checkState().state() != HealthState.UNKNOWN) {
-                byRequest.merge(
-                        new Request(check.host(), check.probe(), check.family()),
-                        one.checkState().newest(newest),
-                        ProbeCounts::plus);
+                byRequest.merge(one.check().request(), one.checkState().newest(newest), ProbeCounts::plus);
             }
         }
         return byRequest.values().stream()

@@ -128,13 +128,7 @@ public record Verdict(
      * are ORIGIN_FAULT, too.
      */
     public Instant downSince() {
-        List<Instant> began = votes.stream()
-                .filter(vote -> vote.state() == HealthState.UNHEALTHY)
-                .map(Vote::since)
-                .sorted()
-                .toList();
-        Instant median = began.isEmpty() ? since : began.get(began.size() / 2);
-        return median.isAfter(since) ? median : since;
+        return Vote.downSince(votes).filter(since::isBefore).orElse(since);
     }
 
     /** Whether it is DEGRADED because it is slow. */

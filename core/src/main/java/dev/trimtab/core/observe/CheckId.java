@@ -16,6 +16,13 @@ public record CheckId(TargetId target, HostName host, ProbeId probe, AddressFami
             .thenComparing(CheckId::probe)
             .thenComparing(CheckId::family);
 
+    /** What a check asks for, at whichever target. */
+    public record Request(HostName host, ProbeId probe, AddressFamily family) {}
+
+    public Request request() {
+        return new Request(host, probe, family);
+    }
+
     /** Whether the other check runs the same probe at a possibly different target. */
     public boolean sameElsewhere(CheckId other) {
         return host.equals(other.host) && probe.equals(other.probe) && family == other.family;

@@ -149,7 +149,7 @@ final class Departures {
         String keeps = from + " keeps " + Shares.percent(from.heldBp());
         Optional<String> waits = waitsForOthers(from)
                 .map(until -> keeps + " until " + until.truncatedTo(ChronoUnit.SECONDS)
-                        + " at the latest: every other edge failed less than 5 min ago");
+                        + " at the latest: the other edges failed less than 5 min ago");
         if (waits.isPresent()) {
             return leave(from, from.heldBp(), List.of(), () -> waits);
         }
@@ -193,7 +193,7 @@ final class Departures {
                 .flatMap(other -> originWaitsUntil(from.verdict(), other).stream())
                 .findFirst()
                 .map(until -> " until " + until.truncatedTo(ChronoUnit.SECONDS)
-                        + " if its outage lasts: another edge has errors too, and the origin may be their cause")
+                        + " if its outage lasts: the origin may cause the errors, or another edge may prove better")
                 .orElse(": no other target is clearly better");
     }
 
@@ -252,7 +252,7 @@ final class Departures {
     }
 
     /**
-     * Until when users wait on a failing edge, because every other edge failed recently too: users may not go back to
+     * Until when users wait on a failing edge, because the other edges failed recently too: users may not go back to
      * it yet, or the fault is younger than one TTL and the other edge has been healthy for less than five minutes. A
      * short fault would be over before users follow a DNS change. Empty when users need not wait, or no other edge
      * works.

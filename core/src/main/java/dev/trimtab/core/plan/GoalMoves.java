@@ -82,8 +82,9 @@ final class GoalMoves {
                 || !limits.exceeded(weighted).isEmpty()
                 || reachable.limited()
                 || !situation.signals().equals(LoadSignals.NONE);
+        List<CapacityLimits.Limit> exceeded = limits.exceeded(same);
         List<CapacityLimits.Limit> fullEdges =
-                limits.exceeded(same).stream().filter(limit -> !limit.origin()).toList();
+                exceeded.stream().filter(limit -> !limit.origin()).toList();
         Predicate<Plan> worthAWrite = plan -> !(limited && situation.justChanged(Why.REBALANCE))
                 && (excess(fullEdges, same) - excess(fullEdges, plan) >= OVERLOAD_MIN
                         || same.shares().keySet().stream()
@@ -94,7 +95,7 @@ final class GoalMoves {
                 : allowed;
         boolean asks = !worthAWrite.test(allowed) && worthAWrite.test(offered);
         Plan plan = asks ? offered : allowed;
-        for (CapacityLimits.Limit limit : limits.exceeded(same)) {
+        for (CapacityLimits.Limit limit : exceeded) {
             for (RegionId region : limit.regions()) {
                 if (plan.in(region).of(limit.cdn()) < same.in(region).of(limit.cdn())) {
                     notes.accept(
@@ -230,13 +231,15 @@ final class GoalMoves {
                 && !situation.reached(under.steppedAt().plus(soon)));
     }
 
-    /** The largest share of a target without a return. A standby gets more only in a failover. */
+    /** The largest share of a target without a return. Beyond its own, a standby gets only users who are on an origin. */
     private int mayGain(Target to) {
         if (!to.in() || !to.healthy() || signal(to).isPresent()) {
             return 0;
         }
         if (to.weight() == 0) {
-            return to.spec().warmBp();
+            int onOrigins = to.edge() ? situation.onOriginsBp(to.region()) : 0;
+            int more = onOrigins == 0 || worseForDisplaced(to) ? 0 : Math.min(trustedBp(to), to.heldBp() + onOrigins);
+            return Math.max(to.spec().warmBp(), more);
         }
         // With one answer, any gain moves all users.
         int own = situation.oneAnswer() ? 0 : to.configuredBp();

@@ -76,7 +76,7 @@ record GoalShares(Situation situation, Plan plan, boolean limited, boolean enoug
                 && (target.unhealthy()
                         || (target.is(Verdict.State.DEGRADED)
                                 && empty(target)
-                                && !target.returns().slowButNeeded()));
+                                && !target.returns().healthyEnough()));
     }
 
     /** Whether no users can return yet, while an origin or a standby serves them: others should have them until then. */

@@ -329,9 +329,6 @@ public final class Planner {
 
     private Optional<Proposal> leave(
             Why why, Refused refused, Function<Departures, List<Departures.Departure>> departures) {
-        Plan base = towardsGoal.withoutRemoved(refused);
-        CapacityLimits room = limits.and(refused.shortening());
-        Allocation allocation = new Allocation(situation, room, base);
         List<Allocation.Users> leaving = new ArrayList<>();
         for (RegionId region : situation.regions()) {
             if (!situation.pinned(region)) {
@@ -341,6 +338,12 @@ public final class Planner {
                 });
             }
         }
+        if (leaving.isEmpty()) {
+            return Optional.empty();
+        }
+        Plan base = towardsGoal.withoutRemoved(refused);
+        CapacityLimits room = limits.and(refused.shortening());
+        Allocation allocation = new Allocation(situation, room, base);
         // A drain moves users of other regions only where automation may.
         boolean automatic = situation.name().automation() == Automation.AUTO
                 && !situation.frozen(Intervention.Freeze.Scope.EVERYTHING);

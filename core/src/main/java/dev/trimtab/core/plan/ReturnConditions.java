@@ -1,8 +1,11 @@
 package dev.trimtab.core.plan;
 
 import dev.trimtab.core.health.Evidence;
+import dev.trimtab.core.health.HealthState;
 import dev.trimtab.core.health.Verdict;
+import dev.trimtab.core.health.Vote;
 import dev.trimtab.core.intervention.Intervention;
+import dev.trimtab.core.name.Network;
 import dev.trimtab.core.name.Shares;
 import dev.trimtab.core.spec.FailbackSpec;
 import java.time.Duration;
@@ -55,6 +58,7 @@ final class ReturnConditions {
     boolean mayGrow() {
         return (target.returning() ? works() : over(target.state()) && !slow())
                 && (stepDue() || asksFirst())
+                && stillDownIn().isEmpty()
                 && !othersBeginSoon()
                 && !reliefUnderWay()
                 && windowOpen()
@@ -63,6 +67,30 @@ final class ReturnConditions {
                 && !target.drained()
                 && target.barred().isEmpty()
                 && SignalGate.holds(target).isEmpty();
+    }
+
+    /**
+     * A network in which the outage is not over, and whose users another edge serves: a return would send them to errors. One
+     * that failed before the outage does not count, because the CDN may only block its agent. Users on an origin do not wait.
+     */
+    private Optional<Network> stillDownIn() {
+        if (!(target.state() instanceof TargetState.Out out)
+                || !target.standing().afterFault()
+                || situation.onOriginsBp(target.region()) > 0) {
+            return Optional.empty();
+        }
+        Instant beforeOutage = out.since().minus(situation.name().detect().window());
+        return target.verdict().votes().stream()
+                .filter(vote ->
+                        vote.state() == HealthState.UNHEALTHY && vote.since().isAfter(beforeOutage))
+                .filter(vote -> situation
+                        .probed(target.region())
+                        .filter(other -> other.heldBp() > 0)
+                        .flatMap(other -> other.verdict().votes().stream())
+                        .anyMatch(other -> other.sameVoter(vote)
+                                && (other.state() == HealthState.HEALTHY || other.state() == HealthState.DEGRADED)))
+                .map(Vote::network)
+                .findFirst();
     }
 
     /**
@@ -97,6 +125,7 @@ final class ReturnConditions {
         return (target.returning()
                         ? target.healthy()
                         : target.state().returnsAt().isPresent() && !asksFirst())
+                && stillDownIn().isEmpty()
                 && windowOpen()
                 && SignalGate.holds(target).isEmpty();
     }
@@ -122,8 +151,13 @@ final class ReturnConditions {
         return clean() ? before.or(() -> Optional.of(situation.now())) : Optional.empty();
     }
 
+    /** Whether its verdict lets users return. */
+    boolean healthyEnough() {
+        return target.healthy() || slowButNeeded();
+    }
+
     private boolean clean() {
-        return (target.healthy() || slowButNeeded()) && !fails(CLEAN_ALPHA);
+        return healthyEnough() && !fails(CLEAN_ALPHA);
     }
 
     /** Whether more requests fail than normal (5 × baseline, at least 1 %), with this probability of an error. */
@@ -166,7 +200,7 @@ final class ReturnConditions {
 
     /** Whether health and latency of the CDN allow more users. */
     private boolean works() {
-        return (target.healthy() || slowButNeeded()) && !fails(STEP_ALPHA) && !slow();
+        return healthyEnough() && !fails(STEP_ALPHA) && !slow();
     }
 
     /** Whether the configured window for returns is open. Without a window it always is. */
@@ -182,7 +216,7 @@ final class ReturnConditions {
      * Whether an edge is only slow, no edge is healthy, and users are on an origin that is not much faster. Their load on the
      * origin may be what slows the edges, so waiting would never end.
      */
-    boolean slowButNeeded() {
+    private boolean slowButNeeded() {
         return target.edge()
                 && target.verdict().slowOnly()
                 && situation.probed(target.region()).noneMatch(other -> other.edge() && other.healthy())
@@ -228,7 +262,11 @@ final class ReturnConditions {
                         target.verdict().evidence().latencyFactor(),
                         TargetComparison.LATENCY_LIMIT)
                 : stepDue() && !reliefUnderWay() ? "" : " and waits for the next step";
-        return " has completed its hold-down" + missing + missingSignal();
+        return " has completed its hold-down"
+                + stillDownIn()
+                        .map(network -> " and waits until it works in network " + network)
+                        .orElse(missing)
+                + missingSignal();
     }
 
     private String missing(TargetState.Eased eased) {

@@ -376,4 +376,12 @@ public record Situation(
     public CapacityLimits limits() {
         return new CapacityLimits(this);
     }
+
+    /** The share of origins that serve users of other targets, in basis points. */
+    int onOriginsBp(RegionId region) {
+        return probed(region)
+                .filter(origin -> !origin.edge() && origin.standsIn())
+                .mapToInt(Target::heldBp)
+                .sum();
+    }
 }

@@ -83,12 +83,20 @@ public final class TargetComparison {
      * probes of {@code from} pass, or one network cannot reach {@code to}.
      */
     private static boolean servesWhatFails(Verdict from, Verdict to) {
-        boolean everywhere = from.evidence().last().allFailed()
-                || to.proof().after(from.target().cdn()).lasting() == from.reporting();
         boolean fewErrors = to.state() == Verdict.State.DEGRADED
                 && halfAsOften(from.evidence().present(), to.evidence().present())
-                && (everywhere || !mayShareFault(from, to));
+                && (complete(from, to) || !mayShareFault(from, to));
         return to.proof().coversLastingFault(from.target().cdn()) && (to.state() == Verdict.State.HEALTHY || fewErrors);
+    }
+
+    /**
+     * Whether a fault is more than partial: the host name is gone, all probes fail, or one keeps failing in every network and
+     * passes at {@code to}.
+     */
+    private static boolean complete(Verdict from, Verdict to) {
+        return from.attribution() == Attribution.TARGET_DNS
+                || from.evidence().last().allFailed()
+                || to.proof().after(from.target().cdn()).lasting() == from.reporting();
     }
 
     /** Whether {@code to} looks clearly better but is not proven to work yet. The next probes decide. */
@@ -97,20 +105,19 @@ public final class TargetComparison {
     }
 
     /**
-     * Until when an origin gets no users of a failing target, because a second edge has errors. That edge may soon prove
-     * better, or the origin may cause the errors of both. Empty when the origin need not wait.
+     * Until when an origin gets no users of a failing target; empty when it need not wait. It waits while it may be
+     * the cause of a partial fault, and while a second edge has errors: that edge may soon prove better.
      *
-     * @param origin if more than a stray probe fails there during a partial fault, it also waits while the second edge is down
      * @param edges the verdicts on the other edges that have users
      */
     static Optional<Instant> originWaitsUntil(Verdict failing, Verdict origin, Stream<Verdict> edges) {
-        boolean originMayBeCause = origin.evidence().present().failed() > 1
-                && !failing.evidence().last().allFailed();
-        return edges.filter(edge -> (edge.state().usable() || originMayBeCause)
-                        && edge.evidence().present().failed() > 0)
-                .filter(edge -> !clearlyBetter(failing, edge))
-                .findFirst()
-                .map(any -> failing.downSince().plus(ORIGIN_WAITS_MAX));
+        ProbeCounts errors = failing.evidence().present();
+        boolean mayBeCause = errors.failed() > 0
+                && !complete(failing, origin)
+                && !farAbove(errors, origin.evidence().present());
+        boolean edgeInDoubt = edges.anyMatch(edge ->
+                edge.state().usable() && edge.evidence().present().failed() > 0 && !clearlyBetter(failing, edge));
+        return mayBeCause || edgeInDoubt ? Optional.of(failing.downSince().plus(ORIGIN_WAITS_MAX)) : Optional.empty();
     }
 
     /** Compares the last probes, or only the verdicts when there are no counts. */
@@ -136,7 +143,9 @@ public final class TargetComparison {
         // Without failures in the last probes, the longer period decides. A vantage with a cached address does not
         // notice a deleted DNS name, so the verdict counts for that.
         boolean fails = left.failed() > 0 || unresolved;
-        boolean now = fails && left.ratio() - taken.ratio() >= CLEARLY * error;
+        // At the start of a partial fault, a single error of the other target may be the first of the same fault.
+        boolean apart = complete(from, to) || to.evidence().present().failed() == 0 || beyondChance(from, to);
+        boolean now = fails && apart && left.ratio() - taken.ratio() >= CLEARLY * error;
         return now || gains(from, to);
     }
 
@@ -146,7 +155,7 @@ public final class TargetComparison {
      */
     private static boolean mayShareFault(Verdict from, Verdict to) {
         Evidence taken = to.evidence();
-        boolean failsToo = Stream.of(taken.present(), taken.window())
+        boolean failsToo = Stream.of(taken.last(), taken.present(), taken.window())
                 .anyMatch(probes -> probes.ratio() >= GAIN_MIN && probes.exceeds(taken.cleanLimit(), FAILS_TOO_ALPHA));
         boolean over = taken.present().failed() == 0 && taken.fresh().failed() == 0;
         return failsToo && !over && !beyondChance(from, to);
@@ -163,10 +172,17 @@ public final class TargetComparison {
         boolean recovered = to.state() == Verdict.State.HEALTHY && taken.presentContainsOutage();
         ProbeCounts newest = recovered ? taken.fresh() : taken.present();
         return (left.last().allFailed() && newest.failed() == 0)
-                || farAbove(left.last(), newest)
+                || (farAbove(left.last(), newest) && !errorsBegin(taken))
+                || farAbove(left.last(), taken.last())
                 || farAbove(left.present(), taken.present())
                 || farAbove(left.window(), taken.window())
                 || (farAbove(left.halfHour(), taken.halfHour()) && farAbove(left.trimmed(), taken.halfHour()));
+    }
+
+    /** Whether most of the present errors are in the last probes. The passed probes before them then prove nothing. */
+    private static boolean errorsBegin(Evidence evidence) {
+        return evidence.last().failed() > 1
+                && 2 * evidence.last().failed() > evidence.present().failed();
     }
 
     private static boolean farAbove(ProbeCounts left, ProbeCounts taken) {

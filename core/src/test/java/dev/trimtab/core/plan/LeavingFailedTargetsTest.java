@@ -37,7 +37,7 @@ class LeavingFailedTargetsTest {
         bench.says(B, State.UNHEALTHY, 1);
         bench.after(Duration.ofSeconds(10));
         assertThat(bench.share(A)).as("healthy for less than a TTL").isZero();
-        assertThat(bench.reasons).contains("every other edge failed less than 5 min ago");
+        assertThat(bench.reasons).contains("the other edges failed less than 5 min ago");
 
         bench.after(TTL);
         assertThat(bench.share(A)).isEqualTo(10_000);

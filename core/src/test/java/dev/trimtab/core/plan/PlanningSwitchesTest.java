@@ -73,7 +73,7 @@ class PlanningSwitchesTest {
         bench.round();
         bench.says(A, State.UNHEALTHY, 0.60);
         bench.says(B, State.DEGRADED, 0.40);
-        assertThat(bench.round().reasons().toString()).contains("another edge has errors too");
+        assertThat(bench.round().reasons().toString()).contains("another edge may prove better");
         assertThat(bench.share(ORIGIN)).isZero();
         bench.after(Duration.ofMinutes(1));
         assertThat(bench.share(B)).isLessThanOrEqualTo(3_000);

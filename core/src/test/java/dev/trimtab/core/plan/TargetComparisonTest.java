@@ -134,7 +134,7 @@ class TargetComparisonTest {
 
     @Test
     void the_origin_waits_for_an_edge_with_errors_one_minute_at_most() {
-        Verdict failing = present(4, 12);
+        Verdict failing = present(4, 14);
 
         assertThat(TargetComparison.originWaitsUntil(failing, present(0, 0), Stream.of(present(0, 6))))
                 .contains(failing.since().plusSeconds(60));

@@ -261,8 +261,8 @@ final class Blockers {
 
     private int configuredBp(CdnId cdn) {
         return name.spec()
-                .configuredShares(region)
-                .map(shares -> shares.of(cdn))
+                .target(cdn)
+                .map(target -> name.spec().configuredBp(region, target))
                 .orElse(0);
     }
 

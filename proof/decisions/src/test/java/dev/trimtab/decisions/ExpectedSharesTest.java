@@ -347,6 +347,80 @@ class ExpectedSharesTest {
                 """)).contains("no other CDN works").doesNotContain("after taking the users");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"1m", "10m"})
+    void a_page_that_fails_everywhere_keeps_no_users_on_a_dead_edge(String dies) {
+        assertThat(lastShares("""
+                settings default probes=2
+                edge a weight=50
+                edge b weight=50
+                origin o
+                static s
+                1m fail a 100%% * only=page2
+                1m fail b 100%% * only=page2
+                1m fail o 100%% * only=page2
+                %s fail a 100%% *
+                end 11m
+                """.formatted(dies))).containsOnlyKeys("b");
+    }
+
+    @Test
+    void dead_edges_are_left_for_an_origin_that_has_errors() {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50
+                origin o
+                1m fail a 30% *
+                1m fail b 30% *
+                1m fail o 30% *
+                10m fail a 100% *
+                10m fail b 100% *
+                end 11m
+                """)).containsOnlyKeys("o");
+    }
+
+    /** With these seeds, the first probes of a fail far more often than those of the others. */
+    @ParameterizedTest
+    @ValueSource(ints = {8, 10, 26, 28})
+    void the_start_of_a_fault_that_all_targets_share_moves_nobody(int seed) {
+        assertThat(lastShares("""
+                edge a weight=100
+                edge b weight=0
+                origin o
+                1m fail a 50%% *
+                1m fail b 50%% *
+                1m fail o 50%% *
+                seed %d
+                end 5m
+                """.formatted(seed))).containsOnlyKeys("a");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"10m, 2h, 10000", "10m, 45m, 9900", "0s, 2h, 6900"})
+    void a_return_waits_for_a_network_in_which_the_outage_goes_on(String from, String until, int share) {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50
+                %s fail a 100%% * only=network
+                10m fail a 100%% *
+                12m fail a 0%% *
+                %s fail a 0%% * only=network
+                end 49m
+                """.formatted(from, until))).containsEntry("b", share);
+    }
+
+    @Test
+    void a_standby_with_more_capacity_takes_users_from_the_origin() {
+        assertThat(lastShares("""
+                edge a weight=100
+                edge b weight=0 capacity=50%
+                origin o
+                1m fail a 100% *
+                5m capacity b 100%
+                end 7m
+                """)).containsOnlyKeys("b");
+    }
+
     private static String alarms(String text) {
         return Judge.run(CaseText.read("region default 100%\n" + text)).alarms().toString();
     }

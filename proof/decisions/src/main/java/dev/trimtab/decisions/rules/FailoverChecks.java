@@ -172,11 +172,7 @@ final class FailoverChecks implements Check {
 
     private static void gains(Situation now, String region, String cdn, Findings findings) {
         int gained = now.gained(region, cdn);
-        // An operator may drain a CDN while a page of the origin fails at all of them.
-        boolean drainedAlike = !now.servesNoPage(region, cdn, 0)
-                && now.all(Cdn.Kind.EDGE).stream().allMatch(edge -> now.dead(region, edge, 0))
-                && now.losers(region).stream().allMatch(from -> now.drained(region, from, 0));
-        boolean dead = now.dead(region, cdn, 30) && now.quorum(region, 60) && !drainedAlike;
+        boolean dead = now.dead(region, cdn, 30) && now.quorum(region, 60) && !bestLeft(now, region, cdn);
         if (gained >= 10 && !now.pinned(region) && now.gated(cdn) && !now.gateOpen(cdn)) {
             findings.add(Rule.GATE, at(now, region, cdn + " gets " + percent(gained) + " behind its closed gate"));
         }
@@ -187,6 +183,21 @@ final class FailoverChecks implements Check {
             String seen = (dead ? "dead " : "drained ") + cdn + " gets " + percent(gained) + " more";
             findings.add(Rule.GAINS, at(now, region, seen));
         }
+    }
+
+    /**
+     * Whether every edge is dead, and users go to this target all the same: it still serves some page and theirs serves none or
+     * is drained, or theirs was removed and another region needs a write.
+     */
+    private static boolean bestLeft(Situation now, String region, String cdn) {
+        boolean somePage = !now.servesNoPage(region, cdn, 0);
+        boolean writeNeeded = now.regions().stream()
+                .anyMatch(other -> now.losers(other).stream().anyMatch(from -> now.dead(other, from, 0)));
+        return now.all(Cdn.Kind.EDGE).stream().allMatch(edge -> now.dead(region, edge, 0))
+                && now.losers(region).stream()
+                        .allMatch(from -> now.configuration().cdn(from).isEmpty()
+                                ? writeNeeded
+                                : somePage && (now.drained(region, from, 0) || now.servesNoPage(region, from, 0)));
     }
 
     private void relieved(Situation now, String region, String cdn, Findings findings) {
