@@ -33,8 +33,7 @@ public record Event(
                 "failover.blocked",
                 Severity.ALARM,
                 "Users stay on a failing target. Sent once for each cause, with what would allow the failover"),
-        FAILOVER_UNBLOCKED(
-                "failover.unblocked", Severity.NOTICE, "Users can leave the failing target, or it works again"),
+        FAILOVER_UNBLOCKED("failover.unblocked", Severity.NOTICE, "A cause that blocked a failover is gone"),
         WRITE_ACCEPTED("write.accepted", Severity.NOTICE, "A provider has accepted new records"),
         WRITE_FAILED("write.failed", Severity.WARNING, "A provider has refused new records, or cannot be reached"),
         WRITE_IN_DOUBT(

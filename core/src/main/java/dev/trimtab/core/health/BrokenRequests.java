@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 
 /**
  * Requests that keep failing at every target, such as the probe of a page that was deleted. They make all targets fail, which
- * raises an alarm. But they must not keep users on an edge that goes down afterwards. So for as long as that edge is down, the
+ * raises an alarm. But they must not keep users on a target that goes down afterwards. So for as long as that one is down, the
  * other requests decide.
  */
 final class BrokenRequests {
@@ -26,12 +26,12 @@ final class BrokenRequests {
     private BrokenRequests() {}
 
     /**
-     * The evaluations without the broken requests, if these hide the outage of an edge from which users could move. Otherwise the
+     * The evaluations without the broken requests, if these hide the outage of a target from which users could move. Otherwise the
      * given ones.
      *
      * @param evaluate evaluates a target again, from these checks
      */
-    static List<TargetEvaluation> leftOut(
+    static List<TargetEvaluation> without(
             List<TargetEvaluation> evaluations, BiFunction<CdnId, List<CheckView>, TargetEvaluation> evaluate) {
         for (TargetEvaluation one : evaluations) {
             if (one.probed() && one.state().usable()) {
@@ -49,16 +49,26 @@ final class BrokenRequests {
                     whole.checks().stream()
                             .filter(check -> !broken.containsKey(check.check().request()))
                             .toList());
-            part.noteLeftOut(broken.keySet());
+            part.degradeFor(broken.keySet());
             rest.add(part.known() ? part : whole);
         }
-        // While an edge is down already, a request that breaks is news, and must raise the alarm.
-        Instant began = Collections.max(broken.values()).minus(TOGETHER);
-        boolean edgeDown = rest.stream()
-                .filter(one -> one.edge() && one.state() == Verdict.State.UNHEALTHY)
-                .anyMatch(
-                        edge -> Vote.downSince(edge.votes()).orElse(Instant.MAX).isAfter(began));
-        return edgeDown && rest.stream().anyMatch(BrokenRequests::servesPages) ? rest : evaluations;
+        Instant broke = Collections.max(broken.values());
+        return rest.stream().anyMatch(one -> wentDownAfter(one, broke))
+                        && rest.stream().anyMatch(BrokenRequests::servesPages)
+                ? rest
+                : evaluations;
+    }
+
+    /**
+     * After an older outage, users have moved already, and the verdicts should show the new fault. An origin that went down
+     * together with the requests is the reason why they fail.
+     */
+    private static boolean wentDownAfter(TargetEvaluation target, Instant broke) {
+        Instant earliest = target.edge() ? broke.minus(TOGETHER) : broke.plus(TOGETHER);
+        return target.state() == Verdict.State.UNHEALTHY
+                && target.reachableByUsers()
+                // No vote is UNHEALTHY while only the host name is gone.
+                && Vote.downSince(target.votes()).map(earliest::isBefore).orElse(true);
     }
 
     /** The requests that keep failing wherever they have a result, and since when. */

@@ -155,7 +155,7 @@ final class FaultAttributor {
         ProbeCounts own = present.apply(edge);
         return own.ratio() >= STILL_FAILING_RATIO
                 && others.stream()
-                        .filter(other -> other.state().usable())
+                        .filter(other -> other.state().usable() && !originJustRecovered(other))
                         .mapToDouble(other -> 2
                                 * Math.max(
                                         present.apply(other).ratio(),
@@ -179,6 +179,10 @@ final class FaultAttributor {
                 && passedForLong(origin)
                 && !since.exceeds(origin.evidence().cleanLimit(), CheckHealth.ALPHA)
                 && (newest.failed() == 0 || newest.ratio() >= STILL_FAILING_RATIO);
+    }
+
+    private static boolean originJustRecovered(TargetEvaluation target) {
+        return target.origin() && target.evidence().last().failed() == 0 && !passedForLong(target);
     }
 
     private static boolean passedForLong(TargetEvaluation origin) {

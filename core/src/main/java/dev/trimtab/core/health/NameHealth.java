@@ -93,7 +93,7 @@ public final class NameHealth {
                 learned.put(cdn, baseline.next(evaluation, evaluatedAt, now));
             }
             nextBaselines.put(region, ImmutableMaps.sorted(learned));
-            List<TargetEvaluation> deciding = BrokenRequests.leftOut(evaluations, evaluate);
+            List<TargetEvaluation> deciding = BrokenRequests.without(evaluations, evaluate);
             nextVerdicts.put(region, ImmutableMaps.sorted(verdicts(name, region, deciding, now)));
         }
         boolean clean = true;

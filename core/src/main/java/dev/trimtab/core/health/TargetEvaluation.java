@@ -159,7 +159,7 @@ final class TargetEvaluation {
     }
 
     /** A target is not healthy while {@link BrokenRequests} are left out of its evaluation. */
-    void noteLeftOut(Set<CheckId.Request> broken) {
+    void degradeFor(Set<CheckId.Request> broken) {
         CheckId.Request first = broken.iterator().next();
         Supplier<String> rest = reason;
         reason = () -> first.probe() + " of " + first.host() + " fails at every target; without "

@@ -518,8 +518,8 @@ final class Departures {
         STANDBY,
         /** A healthy edge that users have not returned to yet. */
         RECOVERED,
-        /** An edge that users have left, and that is only slow now. */
-        SLOW,
+        /** An edge that users have left, and that is DEGRADED without present errors of its own. */
+        WITHOUT_ERRORS,
         ORIGIN,
         /** An edge that users have left and that is not healthy, or one that ends or is drained. */
         DOUBTFUL,
@@ -561,7 +561,11 @@ final class Departures {
         }
         return switch (to.spec().kind()) {
             case EDGE ->
-                in ? Rank.STANDBY : to.healthy() ? Rank.RECOVERED : to.returns().onlySlow() ? Rank.SLOW : Rank.DOUBTFUL;
+                in
+                        ? Rank.STANDBY
+                        : to.healthy()
+                                ? Rank.RECOVERED
+                                : to.returns().withoutErrors() ? Rank.WITHOUT_ERRORS : Rank.DOUBTFUL;
             case ORIGIN -> Rank.ORIGIN;
             case STATIC -> Rank.SORRY_PAGE;
         };

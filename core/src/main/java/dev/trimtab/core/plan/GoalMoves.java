@@ -76,7 +76,12 @@ final class GoalMoves {
                 : goal();
         Plan byWeight = reachable.from(same, Shares.WHOLE, most, from -> from.usable() && !awaitsReturn(from));
         noteSignals();
-        double part = part(same, byWeight);
+        double part = part(same, byWeight, situation.use());
+        if (limits.exceeded(reachable.plan()).isEmpty()) {
+            // The reserve below a limit stays free. Otherwise users of other regions would have to free it, write after
+            // write.
+            part = Math.min(part, part(same, byWeight, CapacityLimits.Use.LASTING));
+        }
         Plan weighted = same.toward(byWeight, part);
         boolean limited = part < 1
                 || !limits.exceeded(weighted).isEmpty()
@@ -338,7 +343,7 @@ final class GoalMoves {
         if (waits) {
             return Optional.empty();
         }
-        if (part(same, without) < 1
+        if (part(same, without, situation.use()) < 1
                 && situation.regions().stream().anyMatch(this::hasTrouble)
                 && GoalShares.repaired(gatesMayOpen() ? situation.withOpenGates() : situation, without)
                         .enough()) {
@@ -507,8 +512,8 @@ final class GoalMoves {
     }
 
     /** Which part of a move the capacities allow. */
-    private double part(Plan from, Plan to) {
-        double part = limits.fit(from, to, situation.use()).part();
+    private double part(Plan from, Plan to, CapacityLimits.Use use) {
+        double part = limits.fit(from, to, use).part();
         return part < 1 && situation.oneAnswer() ? 0 : part;
     }
 }

@@ -14,6 +14,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * Decides when users return to a CDN that they left, and when the next step of a return follows. Users do not go back and
@@ -34,6 +35,9 @@ final class ReturnConditions {
 
     /** How long a target must be healthy before users return early, because others serve them worse. */
     static final Duration WORSE_AFTER = Duration.ofMinutes(5);
+
+    /** A network may see an outage so long before users leave. */
+    private static final Duration OUTAGE_SPREADS = Duration.ofMinutes(5);
 
     private final Target target;
     private final Situation situation;
@@ -70,26 +74,29 @@ final class ReturnConditions {
     }
 
     /**
-     * A network in which the outage is not over, and whose users another edge serves: a return would send them to errors. One
-     * that failed before the outage does not count, because the CDN may only block its agent. Users on an origin do not wait.
+     * A network in which the CDN is down for all agents, although its outage is over elsewhere: a return would send these users
+     * to errors. One that failed before the outage does not count, because the CDN may only block its agents. Users on an origin
+     * do not wait.
      */
     private Optional<Network> stillDownIn() {
-        if (!(target.state() instanceof TargetState.Out out)
-                || !target.standing().afterFault()
-                || situation.onOriginsBp(target.region()) > 0) {
+        if (!target.standing().afterFault() || situation.onOriginsBp(target.region()) > 0) {
             return Optional.empty();
         }
-        Instant beforeOutage = out.since().minus(situation.name().detect().window());
-        return target.verdict().votes().stream()
-                .filter(vote ->
-                        vote.state() == HealthState.UNHEALTHY && vote.since().isAfter(beforeOutage))
-                .filter(vote -> situation
-                        .probed(target.region())
-                        .filter(other -> other.heldBp() > 0)
-                        .flatMap(other -> other.verdict().votes().stream())
-                        .anyMatch(other -> other.sameVoter(vote)
-                                && (other.state() == HealthState.HEALTHY || other.state() == HealthState.DEGRADED)))
-                .map(Vote::network)
+        // Once a return has begun, only the end of the outage is known.
+        Instant earliest = target.state() instanceof TargetState.Away left
+                ? left.leftAt().minus(OUTAGE_SPREADS)
+                : target.verdict().sameUseSince();
+        TreeMap<Network, Boolean> down = new TreeMap<>();
+        for (Vote vote : target.verdict().votes()) {
+            if (vote.state() != HealthState.UNKNOWN) {
+                down.merge(
+                        vote.network(),
+                        vote.state() == HealthState.UNHEALTHY && vote.since().isAfter(earliest),
+                        Boolean::logicalAnd);
+            }
+        }
+        return down.keySet().stream()
+                .filter(network -> down.getOrDefault(network, false))
                 .findFirst();
     }
 
@@ -194,8 +201,13 @@ final class ReturnConditions {
     }
 
     /** Whether the CDN is slow, but no more requests fail than normal. */
-    boolean onlySlow() {
+    private boolean onlySlow() {
         return target.verdict().slowOnly() && !fails(CLEAN_ALPHA);
+    }
+
+    /** The same, or the CDN is DEGRADED only for past errors or for requests that fail at every target. */
+    boolean withoutErrors() {
+        return onlySlow() || (target.usable() && target.verdict().cause().isEmpty() && !fails(CLEAN_ALPHA));
     }
 
     /** Whether health and latency of the CDN allow more users. */
@@ -242,7 +254,7 @@ final class ReturnConditions {
                         + (target.ending() ? never : missing(eased) + missingWindow()));
             case TargetState.Returning returning ->
                 Optional.of(target + " returns in steps, now " + held
-                        + (works() ? "" : ", waiting until it is healthy and not slow") + missingSignal()
+                        + (works() ? "" : ", waiting until it is healthy and not slow") + missingNetworkOrSignal()
                         + missingWindow());
             case TargetState.In in -> Optional.empty();
             case TargetState.Drained drained -> Optional.empty();
@@ -262,11 +274,7 @@ final class ReturnConditions {
                         target.verdict().evidence().latencyFactor(),
                         TargetComparison.LATENCY_LIMIT)
                 : stepDue() && !reliefUnderWay() ? "" : " and waits for the next step";
-        return " has completed its hold-down"
-                + stillDownIn()
-                        .map(network -> " and waits until it works in network " + network)
-                        .orElse(missing)
-                + missingSignal();
+        return " has completed its hold-down" + missing + missingNetworkOrSignal();
     }
 
     private String missing(TargetState.Eased eased) {
@@ -275,15 +283,19 @@ final class ReturnConditions {
                         .orElseGet(() -> target.healthy()
                                 ? " until its probes pass as often as usual"
                                 : ": " + target.verdict().reason())
-                + (over(eased) ? missingSignal() : "");
+                + (over(eased) ? missingNetworkOrSignal() : "");
     }
 
     private static String holdDownEnd(Instant at) {
         return at.truncatedTo(ChronoUnit.SECONDS) + " (hold-down)";
     }
 
-    private String missingSignal() {
-        return SignalGate.holds(target).map(why -> ", waiting because " + why).orElse("");
+    private String missingNetworkOrSignal() {
+        return stillDownIn()
+                .map(network -> "it is down in network " + network)
+                .or(() -> SignalGate.holds(target))
+                .map(why -> ", waiting because " + why)
+                .orElse("");
     }
 
     /** When the window for returns opens; empty while it is open. */

@@ -85,7 +85,7 @@ public final class TargetComparison {
     private static boolean servesWhatFails(Verdict from, Verdict to) {
         boolean fewErrors = to.state() == Verdict.State.DEGRADED
                 && halfAsOften(from.evidence().present(), to.evidence().present())
-                && (complete(from, to) || !mayShareFault(from, to));
+                && (totalFault(from, to) || !mayShareFault(from, to));
         return to.proof().coversLastingFault(from.target().cdn()) && (to.state() == Verdict.State.HEALTHY || fewErrors);
     }
 
@@ -93,7 +93,7 @@ public final class TargetComparison {
      * Whether a fault is more than partial: the host name is gone, all probes fail, or one keeps failing in every network and
      * passes at {@code to}.
      */
-    private static boolean complete(Verdict from, Verdict to) {
+    private static boolean totalFault(Verdict from, Verdict to) {
         return from.attribution() == Attribution.TARGET_DNS
                 || from.evidence().last().allFailed()
                 || to.proof().after(from.target().cdn()).lasting() == from.reporting();
@@ -113,7 +113,7 @@ public final class TargetComparison {
     static Optional<Instant> originWaitsUntil(Verdict failing, Verdict origin, Stream<Verdict> edges) {
         ProbeCounts errors = failing.evidence().present();
         boolean mayBeCause = errors.failed() > 0
-                && !complete(failing, origin)
+                && !totalFault(failing, origin)
                 && !farAbove(errors, origin.evidence().present());
         boolean edgeInDoubt = edges.anyMatch(edge ->
                 edge.state().usable() && edge.evidence().present().failed() > 0 && !clearlyBetter(failing, edge));
@@ -144,8 +144,8 @@ public final class TargetComparison {
         // notice a deleted DNS name, so the verdict counts for that.
         boolean fails = left.failed() > 0 || unresolved;
         // At the start of a partial fault, a single error of the other target may be the first of the same fault.
-        boolean apart = complete(from, to) || to.evidence().present().failed() == 0 || beyondChance(from, to);
-        boolean now = fails && apart && left.ratio() - taken.ratio() >= CLEARLY * error;
+        boolean ownFault = totalFault(from, to) || to.evidence().present().failed() == 0 || beyondChance(from, to);
+        boolean now = fails && ownFault && left.ratio() - taken.ratio() >= CLEARLY * error;
         return now || gains(from, to);
     }
 

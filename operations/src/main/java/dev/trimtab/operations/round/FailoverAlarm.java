@@ -77,7 +77,7 @@ final class FailoverAlarm {
             BlockedFailover was = old.getValue();
             boolean over = !now.isBefore(was.at().plus(OVER_AFTER)) && !leftBehind(was, round);
             if (over) {
-                events.accept(event(Event.Type.FAILOVER_UNBLOCKED, was, was.unblocked(), now));
+                events.accept(event(Event.Type.FAILOVER_UNBLOCKED, was, was.unblocked(blocked.values()), now));
             }
             return over;
         });

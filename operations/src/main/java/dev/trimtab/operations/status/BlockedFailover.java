@@ -307,8 +307,17 @@ public record BlockedFailover(
                 blocker.phrase());
     }
 
-    /** The message when the blocker is gone. */
-    public String unblocked() {
-        return Sentence.UNBLOCKED.with("names", Phrases.names(names));
+    /**
+     * The message when the blocker is gone.
+     *
+     * @param present the failovers that are blocked now
+     */
+    public String unblocked(Collection<BlockedFailover> present) {
+        SortedSet<SteeredName> still = new TreeSet<>();
+        present.forEach(other -> still.addAll(other.names));
+        still.retainAll(names);
+        return still.isEmpty()
+                ? Sentence.UNBLOCKED.with("names", Phrases.names(names))
+                : Sentence.STILL_BLOCKED.with("names", Phrases.names(still));
     }
 }

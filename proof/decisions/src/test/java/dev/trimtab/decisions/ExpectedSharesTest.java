@@ -421,6 +421,102 @@ class ExpectedSharesTest {
                 """)).containsOnlyKeys("b");
     }
 
+    @Test
+    void regions_do_not_trade_the_room_of_a_full_cdn_write_after_write() {
+        var answers = Judge.run(CaseText.read("""
+                settings fast
+                region default 45%
+                region fr 30%
+                edge a weight=100
+                edge c weight=30 capacity=30%
+                edge d
+                0s demand 60%
+                0s fail a 20% *
+                0s fail a 100% default
+                seed 1
+                end 10m
+                """)).shares();
+
+        assertThat(answers.getLast().t()).isBetween(1L, 300L);
+    }
+
+    @Test
+    void a_page_that_fails_everywhere_keeps_no_users_on_a_dead_origin() {
+        assertThat(lastShares("""
+                settings default probes=2
+                edge a weight=50
+                edge b weight=50
+                origin o
+                1m fail a 100% * only=page2
+                1m fail b 100% * only=page2
+                1m fail o 100% * only=page2
+                10m fail a 100% *
+                10m fail b 100% *
+                13m fail a 0% *
+                13m fail b 0% *
+                30m fail o 100% *
+                end 31m
+                """)).containsOnlyKeys("a");
+    }
+
+    @Test
+    void a_page_that_fails_everywhere_does_not_put_the_origin_before_a_recovered_edge() {
+        assertThat(lastShares("""
+                settings default probes=2
+                edge a weight=50
+                edge b weight=50
+                origin o
+                1m fail a 100% * only=page2
+                1m fail b 100% * only=page2
+                1m fail o 100% * only=page2
+                10m fail a 100% *
+                13m fail a 0% *
+                50m fail b 100% *
+                end 51m
+                """)).containsOnlyKeys("a");
+    }
+
+    @Test
+    void edges_may_recover_later_than_their_origin_after_a_short_outage() {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50
+                origin o
+                1m fail a 100% *
+                1m fail b 100% *
+                1m fail o 100% *
+                1m40s fail o 0% *
+                2m10s fail a 0% *
+                2m10s fail b 0% *
+                end 6m
+                """)).containsOnlyKeys("a", "b");
+    }
+
+    @Test
+    void a_return_pauses_when_a_silent_network_reports_that_the_outage_goes_on() {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50
+                1m fail a 100% * only=network
+                1m fail a 100% *
+                3m fail a 0% *
+                30m silent default-0
+                32m heard default-0
+                end 45m
+                """)).containsEntry("a", 100);
+    }
+
+    @Test
+    void no_event_calls_a_failover_unblocked_while_another_cause_blocks_it() {
+        assertThat(alarms("""
+                edge a weight=50
+                edge b weight=50 capacity=60%
+                1m fail a 100% *
+                5m fail b 100% *
+                end 15m
+                """)).contains("another still blocks").doesNotContain("no longer blocked");
+    }
+
     private static String alarms(String text) {
         return Judge.run(CaseText.read("region default 100%\n" + text)).alarms().toString();
     }

@@ -119,7 +119,14 @@ final class Comparisons {
                 .max()
                 .orElse(0);
         long windowOpens = 60L * settings.windowFrom();
-        long allowed = Math.max(Math.max(ends, begins + lasts), Math.max(frozen, windowOpens))
+        long mayReturn = played.events().stream()
+                .filter(event -> event instanceof CaseEvent.Approve
+                        && settings.failback().equals("manual"))
+                .mapToLong(CaseEvent::t)
+                .filter(approved -> approved > begins + lasts)
+                .min()
+                .orElse(begins + lasts);
+        long allowed = Math.max(Math.max(ends, mayReturn), Math.max(frozen, windowOpens))
                 + settings.holdDown()
                 + 2L * settings.stepEvery() * settings.stepsOfReturn();
         if (other.refused().isEmpty() && endsLater > allowed) {
