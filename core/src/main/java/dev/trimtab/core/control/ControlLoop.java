@@ -24,6 +24,7 @@ import dev.trimtab.core.sync.TestWrites;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -385,7 +386,8 @@ public final class ControlLoop {
                 input.signals(),
                 ports.leadership().seen(),
                 propagation.count(answers, input.now()),
-                answers);
+                answers,
+                input.lease().isPresent() ? SortedArrayMap.copyOf(input.gates()) : Collections.emptySortedMap());
     }
 
     /** The state after the newest round; empty before the first one. Safe for use by any thread. */

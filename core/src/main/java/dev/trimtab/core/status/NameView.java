@@ -1,6 +1,5 @@
 package dev.trimtab.core.status;
 
-import dev.trimtab.core.gate.OriginGate;
 import dev.trimtab.core.health.Verdict;
 import dev.trimtab.core.intervention.Intervention;
 import dev.trimtab.core.intervention.Interventions;
@@ -14,14 +13,12 @@ import dev.trimtab.core.records.Publication;
 import dev.trimtab.core.safety.Decision;
 import dev.trimtab.core.safety.SafetyContext;
 import dev.trimtab.core.spec.NameSpec;
-import dev.trimtab.core.spec.TargetSpec;
 import dev.trimtab.core.sync.SyncStatus;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.TreeMap;
 
 /**
  * State and decision of one name after a round, as shown by API, command line and metrics.
@@ -51,16 +48,8 @@ public record NameView(
         return verdicts.isEmpty() ? spec.regions() : List.copyOf(verdicts.keySet());
     }
 
-    /** What the planner knows of the name, except its last change. The gate of an origin without users counts as closed. */
+    /** What the planner knows of the name, except its last change. */
     public Situation situation(RoundView round) {
-        TreeMap<CdnId, OriginGate> gates = new TreeMap<>();
-        spec.targets().stream()
-                .map(TargetSpec::cdn)
-                .filter(cdn -> round.spec().cdn(cdn).gated())
-                .filter(cdn -> publication.stream()
-                        .flatMap(last -> last.plan().shares().values().stream())
-                        .allMatch(shares -> shares.of(cdn) == 0))
-                .forEach(cdn -> gates.put(cdn, OriginGate.Closed.NEVER_ASKED));
         return new Situation(
                 round.spec(),
                 spec,
@@ -72,7 +61,7 @@ public record NameView(
                 targetStates,
                 division,
                 round.signals(),
-                gates,
+                round.gates(),
                 round.at());
     }
 

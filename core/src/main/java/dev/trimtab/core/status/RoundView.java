@@ -1,6 +1,8 @@
 package dev.trimtab.core.status;
 
+import dev.trimtab.core.gate.OriginGate;
 import dev.trimtab.core.health.VantageMute;
+import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.Network;
 import dev.trimtab.core.name.ProviderId;
 import dev.trimtab.core.name.RegionId;
@@ -13,6 +15,7 @@ import dev.trimtab.core.sync.TestWriteHistory;
 import dev.trimtab.core.verify.Convergence;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -30,6 +33,7 @@ import java.util.stream.Collectors;
  * @param leader the leader, as far as known here
  * @param convergences how recent plans reached the resolvers of the vantages, by name
  * @param answers what the resolvers of the vantages answer now, and so what users of their networks get
+ * @param gates of origins; only the leader knows them
  * @param orphans names that were published and are no longer configured: their records stay
  */
 public record RoundView(
@@ -44,13 +48,14 @@ public record RoundView(
         LoadSignals signals,
         Leadership.Sight leader,
         SortedMap<SteeredName, Convergence> convergences,
-        List<ResolverAnswers.Seen> answers) {
+        List<ResolverAnswers.Seen> answers,
+        SortedMap<CdnId, OriginGate> gates) {
     public RoundView {
         processed = List.copyOf(processed);
         answers = List.copyOf(answers);
     }
 
-    /** A round that has processed all names, and knows no answers of resolvers. */
+    /** A round that has processed all names, and knows neither gates nor answers of resolvers. */
     public RoundView(
             Instant at,
             Spec spec,
@@ -74,7 +79,8 @@ public record RoundView(
                 signals,
                 leader,
                 convergences,
-                List.of());
+                List.of(),
+                Collections.emptySortedMap());
     }
 
     /** A copy with other names, all of them processed. */
@@ -91,7 +97,8 @@ public record RoundView(
                 signals,
                 leader,
                 convergences,
-                answers);
+                answers,
+                gates);
     }
 
     /** The regions for which any name has separate verdicts. */

@@ -331,7 +331,9 @@ class ExpectedSharesTest {
                 1m fail a 100% *
                 1m fail b 100% *
                 end 2m
-                """)).contains("o works, but may take no users").doesNotContain("are full");
+                """))
+                .contains("o works, but may take no users (the gate reported open")
+                .doesNotContain("are full");
     }
 
     @Test

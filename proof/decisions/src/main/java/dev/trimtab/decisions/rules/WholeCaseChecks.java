@@ -166,7 +166,8 @@ final class WholeCaseChecks {
         List<SortedMap<String, Integer>> path = new ArrayList<>();
         for (Trace.Answer answer : trace.shares()) {
             if (answer.provider().equals(first) && answer.region().equals(region)) {
-                if (answer.t() <= last.lastEvent()) {
+                // One more probe cannot show that a partial fault has ended.
+                if (answer.t() <= last.lastEvent() + last.settings().interval()) {
                     path.clear();
                 }
                 path.add(answer.bp());
