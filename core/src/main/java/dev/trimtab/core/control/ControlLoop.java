@@ -1,7 +1,9 @@
 package dev.trimtab.core.control;
 
 import dev.trimtab.core.event.Event;
+import dev.trimtab.core.health.NameHealth;
 import dev.trimtab.core.intervention.Intervention;
+import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.ProviderId;
 import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.name.SortedArrayMap;
@@ -31,6 +33,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiPredicate;
 import java.util.function.Supplier;
 
 /**
@@ -236,21 +239,35 @@ public final class ControlLoop {
                 input.recentFailovers(),
                 TestWrites.lost(input.testWrites()),
                 input.evidenceAt(name.quorum().reporting()));
+        ProviderRecords records = synchronizer.records(
+                name.name(), providers.stream().map(DnsProvider::id).toList());
+        NameHealth health = same
+                ? state.health()
+                : state.health()
+                        .next(input.spec(), name, regions, input.health(), hasUsers(state, records), input.now());
         StepInput step = new StepInput(
                 input.spec(),
                 name,
                 regions,
                 Capabilities.commonDivision(capabilities),
-                same ? state.health() : state.health().next(input.spec(), name, regions, input.health(), input.now()),
+                health,
                 input.interventions(),
                 input.gates(),
                 context,
-                synchronizer.records(
-                        name.name(), providers.stream().map(DnsProvider::id).toList()),
+                records,
                 Optional.ofNullable(approvals.get(name.name())),
                 input.fence().filter(fence -> !absent),
                 input.now());
         return Reconciler.propose(evaluateAll ? state.unplanned() : state, step);
+    }
+
+    /** Whether a target has a share in the plan, or still has one at a provider. */
+    private static BiPredicate<RegionId, CdnId> hasUsers(NameState state, ProviderRecords records) {
+        return (region, cdn) ->
+                state.current().filter(plan -> plan.in(region).of(cdn) > 0).isPresent()
+                        || records.statuses().values().stream()
+                                .flatMap(status -> status.held().stream())
+                                .anyMatch(held -> held.shares(region).of(cdn) > 0);
     }
 
     /**

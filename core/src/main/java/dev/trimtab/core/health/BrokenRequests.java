@@ -2,102 +2,88 @@ package dev.trimtab.core.health;
 
 import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.observe.CheckId;
-import dev.trimtab.core.spec.CdnKind;
 import dev.trimtab.core.spec.ProbeKind;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.LinkedHashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
+import java.util.Set;
 import java.util.function.BiFunction;
-import java.util.stream.Collectors;
+import java.util.function.Predicate;
 
 /**
- * Requests that keep failing at every target, such as the probe of a page that was deleted. They make all targets fail, which
- * raises an alarm. But they must not keep users on a target that goes down afterwards. So for as long as that one is down, the
- * other requests decide.
+ * Requests that fail at every target, such as the probe of a page that was deleted. They make all targets fail, which raises an
+ * alarm. But they must not keep users on a target where the other requests fail too, or on a sorry page. So until these users
+ * have left, the other requests decide.
  */
 final class BrokenRequests {
-    /** Faults that begin together are noticed at most so far apart. */
-    private static final Duration TOGETHER = Duration.ofMinutes(1);
+    private static final int NEWEST_PROBES = 5;
+
+    /** A request is broken when this part of its newest probes fails at each target. */
+    private static final double BROKEN_RATIO = 0.5;
+
+    /** Well below the failure ratio that sends users to a sorry page, so that they do not go back and forth. */
+    private static final double FAILED_RATIO_MAX = 0.75;
 
     private BrokenRequests() {}
 
     /**
-     * The evaluations without the broken requests, if these hide the outage of a target from which users could move. Otherwise the
-     * given ones.
+     * The evaluations without the broken requests, if users could then move to a better target. Otherwise the given ones.
      *
      * @param evaluate evaluates a target again, from these checks
      */
     static List<TargetEvaluation> without(
-            List<TargetEvaluation> evaluations, BiFunction<CdnId, List<CheckView>, TargetEvaluation> evaluate) {
+            List<TargetEvaluation> evaluations,
+            Predicate<CdnId> hasUsers,
+            BiFunction<CdnId, List<CheckView>, TargetEvaluation> evaluate) {
         for (TargetEvaluation one : evaluations) {
             if (one.probed() && one.state().usable()) {
                 return evaluations;
             }
         }
-        Map<CheckId.Request, Instant> broken = broken(evaluations);
+        Set<CheckId.Request> broken = broken(evaluations);
         if (broken.isEmpty()) {
             return evaluations;
         }
         List<TargetEvaluation> rest = new ArrayList<>();
+        boolean usersWait = false;
+        boolean betterTarget = false;
         for (TargetEvaluation whole : evaluations) {
             TargetEvaluation part = evaluate.apply(
                     whole.cdn(),
                     whole.checks().stream()
-                            .filter(check -> !broken.containsKey(check.check().request()))
+                            .filter(check -> !broken.contains(check.check().request()))
                             .toList());
-            part.degradeFor(broken.keySet());
-            rest.add(part.known() ? part : whole);
+            part.degradeFor(broken);
+            boolean better = servesPages(part) && whole.evidence().last().ratio() <= FAILED_RATIO_MAX;
+            boolean down = part.state() == Verdict.State.UNHEALTHY;
+            rest.add(better || down ? part : whole);
+            betterTarget |= better;
+            usersWait |= (down || !whole.probed()) && hasUsers.test(whole.cdn());
         }
-        Instant broke = Collections.max(broken.values());
-        return rest.stream().anyMatch(one -> wentDownAfter(one, broke))
-                        && rest.stream().anyMatch(BrokenRequests::servesPages)
-                ? rest
-                : evaluations;
+        return usersWait && betterTarget ? rest : evaluations;
     }
 
-    /**
-     * After an older outage, users have moved already, and the verdicts should show the new fault. An origin that went down
-     * together with the requests is the reason why they fail.
-     */
-    private static boolean wentDownAfter(TargetEvaluation target, Instant broke) {
-        Instant earliest = target.edge() ? broke.minus(TOGETHER) : broke.plus(TOGETHER);
-        return target.state() == Verdict.State.UNHEALTHY
-                && target.reachableByUsers()
-                // No vote is UNHEALTHY while only the host name is gone.
-                && Vote.downSince(target.votes()).map(earliest::isBefore).orElse(true);
-    }
-
-    /** The requests that keep failing wherever they have a result, and since when. */
-    private static Map<CheckId.Request, Instant> broken(List<TargetEvaluation> evaluations) {
-        Map<CheckId.Request, List<CheckView>> byRequest = evaluations.stream()
-                .filter(TargetEvaluation::probed)
-                .flatMap(one -> one.checks().stream())
-                .filter(check -> check.kind().userPath() && check.kind().runsOn(CdnKind.EDGE))
-                .filter(check -> check.checkState().state() != HealthState.UNKNOWN)
-                .collect(Collectors.groupingBy(
-                        check -> check.check().request(), LinkedHashMap::new, Collectors.toList()));
-        Map<CheckId.Request, Instant> broken = new LinkedHashMap<>();
-        byRequest.forEach((request, checks) -> {
-            if (checks.stream().allMatch(check -> check.checkState().keepsFailing())) {
-                broken.put(
-                        request,
-                        checks.stream()
-                                .map(check -> check.checkState().health().since())
-                                .max(Instant::compareTo)
-                                .orElseThrow());
-            }
-        });
-        return broken;
+    /** Probes that only an origin has never count as broken: they say whether users may go there. */
+    private static Set<CheckId.Request> broken(List<TargetEvaluation> evaluations) {
+        Set<CheckId.Request> failing = new LinkedHashSet<>();
+        Set<CheckId.Request> passing = new HashSet<>();
+        for (TargetEvaluation target : evaluations) {
+            target.byRequest(NEWEST_PROBES).forEach((request, probes) -> {
+                if (probes.ratio() < BROKEN_RATIO) {
+                    passing.add(request);
+                } else if (target.edge()) {
+                    failing.add(request);
+                }
+            });
+        }
+        failing.removeAll(passing);
+        return failing;
     }
 
     /** Cached objects alone are no reason to move users: they are served for a while when the origin is down. */
     private static boolean servesPages(TargetEvaluation target) {
-        return target.probed()
-                && target.state().usable()
+        return target.state().usable()
                 && target.checks().stream().anyMatch(check -> check.kind() == ProbeKind.APPLICATION);
     }
 }

@@ -40,6 +40,9 @@ final class FaultyVantages {
     /** A vantage is not muted because of a single CDN: that CDN may serve some of its users badly. */
     private static final int CDNS_MIN = 2;
 
+    /** Against a few failures here, so many of the newest probes must have passed at another vantage. */
+    private static final int CLEAN_PROBES = 30;
+
     private final Spec spec;
     private final Collection<VantageState> all;
     private final Instant now;
@@ -206,7 +209,11 @@ final class FaultyVantages {
             if (mayPrecede(there.get(), health)) {
                 continue;
             }
-            boolean passes = there.get().status() == VantageState.PASSING;
+            // A target that fails partly for everybody passes somewhere at any moment.
+            boolean byChance = !muted
+                    && !vantageState.checkState(position).keepsFailing()
+                    && there.get().newest(CLEAN_PROBES).failed() > 0;
+            boolean passes = there.get().status() == VantageState.PASSING && !byChance;
             boolean later =
                     !passes && further(health.cause(), there.get().health().cause());
             passed += passes ? 1 : 0;

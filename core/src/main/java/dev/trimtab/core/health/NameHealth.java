@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
+import java.util.function.BiPredicate;
 
 /** The verdicts of one name and the baselines of its targets. Immutable. */
 public final class NameHealth {
@@ -69,8 +70,18 @@ public final class NameHealth {
         return new NameHealth(verdicts, baselines, evaluatedAt, Instant.MIN);
     }
 
-    /** Evaluates the name with this snapshot. A region without vantages of its own uses all vantages. */
-    public NameHealth next(Spec spec, NameSpec name, List<RegionId> regions, HealthSnapshot snapshot, Instant now) {
+    /**
+     * Evaluates the name with this snapshot. A region without vantages of its own uses all vantages.
+     *
+     * @param hasUsers whether DNS may send users to a target; only {@link BrokenRequests} asks
+     */
+    public NameHealth next(
+            Spec spec,
+            NameSpec name,
+            List<RegionId> regions,
+            HealthSnapshot snapshot,
+            BiPredicate<RegionId, CdnId> hasUsers,
+            Instant now) {
         List<CheckView> all = snapshot.checks(name.name());
         TreeMap<RegionId, SortedMap<CdnId, Verdict>> nextVerdicts = new TreeMap<>();
         TreeMap<RegionId, SortedMap<CdnId, Baseline>> nextBaselines = new TreeMap<>();
@@ -93,7 +104,8 @@ public final class NameHealth {
                 learned.put(cdn, baseline.next(evaluation, evaluatedAt, now));
             }
             nextBaselines.put(region, ImmutableMaps.sorted(learned));
-            List<TargetEvaluation> deciding = BrokenRequests.without(evaluations, evaluate);
+            List<TargetEvaluation> deciding =
+                    BrokenRequests.without(evaluations, cdn -> hasUsers.test(region, cdn), evaluate);
             nextVerdicts.put(region, ImmutableMaps.sorted(verdicts(name, region, deciding, now)));
         }
         boolean clean = true;

@@ -324,15 +324,20 @@ final class TargetEvaluation {
                                 .exceeds(evidence.cleanLimit(), CheckHealth.ALPHA));
     }
 
-    /** The newest probes of the request that fails most often, summed over the vantages. Other requests would dilute them. */
-    ProbeCounts worstRequest(int newest) {
+    /** The newest probes of each request on the users' path, summed over the vantages. */
+    Map<CheckId.Request, ProbeCounts> byRequest(int newest) {
         Map<CheckId.Request, ProbeCounts> byRequest = new LinkedHashMap<>();
         for (CheckView one : counted) {
             if (one.kind().userPath() && one.checkState().state() != HealthState.UNKNOWN) {
                 byRequest.merge(one.check().request(), one.checkState().newest(newest), ProbeCounts::plus);
             }
         }
-        return byRequest.values().stream()
+        return byRequest;
+    }
+
+    /** The newest probes of the request that fails most often. Other requests would dilute them. */
+    ProbeCounts worstRequest(int newest) {
+        return byRequest(newest).values().stream()
                 .max(Comparator.comparingDouble(ProbeCounts::ratio).thenComparingInt(ProbeCounts::probes))
                 .orElse(ProbeCounts.NONE);
     }

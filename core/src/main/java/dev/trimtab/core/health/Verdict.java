@@ -128,7 +128,13 @@ public record Verdict(
      * are ORIGIN_FAULT, too.
      */
     public Instant downSince() {
-        return Vote.downSince(votes).filter(since::isBefore).orElse(since);
+        List<Instant> began = votes.stream()
+                .filter(vote -> vote.state() == HealthState.UNHEALTHY)
+                .map(Vote::since)
+                .sorted()
+                .toList();
+        Instant median = began.isEmpty() ? since : began.get(began.size() / 2);
+        return median.isAfter(since) ? median : since;
     }
 
     /** Whether it is DEGRADED because it is slow. */

@@ -6,7 +6,6 @@ import dev.trimtab.core.observe.CheckId;
 import dev.trimtab.core.spec.AddressFamily;
 import dev.trimtab.core.spec.FailureClass;
 import java.time.Instant;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -59,15 +58,5 @@ public record Vote(VantageId vantage, Network network, CheckId check, CheckHealt
     /** Whether another vote comes from the same vantage over the same address family. */
     public boolean sameVoter(Vote other) {
         return family() == other.family() && vantage.equals(other.vantage);
-    }
-
-    /** When an outage began for most of the vantages that see it; empty when none does. */
-    static Optional<Instant> downSince(List<Vote> votes) {
-        List<Instant> began = votes.stream()
-                .filter(vote -> vote.state() == HealthState.UNHEALTHY)
-                .map(Vote::since)
-                .sorted()
-                .toList();
-        return began.isEmpty() ? Optional.empty() : Optional.of(began.get(began.size() / 2));
     }
 }

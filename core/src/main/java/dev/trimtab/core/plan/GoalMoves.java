@@ -236,15 +236,13 @@ final class GoalMoves {
                 && !situation.reached(under.steppedAt().plus(soon)));
     }
 
-    /** The largest share of a target without a return. Beyond its own, a standby gets only users who are on an origin. */
+    /** The largest share of a target without a return. A standby gets more only in a failover. */
     private int mayGain(Target to) {
         if (!to.in() || !to.healthy() || signal(to).isPresent()) {
             return 0;
         }
         if (to.weight() == 0) {
-            int onOrigins = to.edge() ? situation.onOriginsBp(to.region()) : 0;
-            int more = onOrigins == 0 || worseForDisplaced(to) ? 0 : Math.min(trustedBp(to), to.heldBp() + onOrigins);
-            return Math.max(to.spec().warmBp(), more);
+            return to.spec().warmBp();
         }
         // With one answer, any gain moves all users.
         int own = situation.oneAnswer() ? 0 : to.configuredBp();

@@ -191,7 +191,7 @@ record GoalShares(Situation situation, Plan plan, boolean limited, boolean enoug
 
     /**
      * Moves users towards the goal, as far as targets may gain them. Those on an edge above its capacity go first, or
-     * else those on an origin or a standby.
+     * else those on an origin, or else those on a standby.
      *
      * @param part how many users of a region may move at most
      * @param most the largest share that a target may get; 0 when it may gain nothing
@@ -214,7 +214,8 @@ record GoalShares(Situation situation, Plan plan, boolean limited, boolean enoug
                 int wanted = target.shareIn(plan);
                 gains.put(cdn, Math.max(0L, Math.min(wanted, most.applyAsInt(target)) - held.of(cdn)));
                 if (held.of(cdn) > wanted && leave.test(target)) {
-                    boolean goesFirst = full.isEmpty() ? target.weight() == 0 : full.contains(cdn);
+                    boolean standIn = target.weight() == 0 && !(target.edge() && situation.originStandsIn(region));
+                    boolean goesFirst = full.isEmpty() ? standIn : full.contains(cdn);
                     (goesFirst ? first : others).put(cdn, (long) held.of(cdn) - wanted);
                 }
             });

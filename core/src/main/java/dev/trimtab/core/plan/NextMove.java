@@ -26,6 +26,7 @@ public final class NextMove {
                 return situation.now();
             }
             next.add(target.verdict().sameUseSince(), situation.name().ttl());
+            next.add(target.verdict().sameUseSince(), next.failback.holdDownMax());
         }
         situation.targetStates().byRegionAndCdn().values().forEach(next::addWaits);
         situation.changed().ifPresent(next::addPauses);

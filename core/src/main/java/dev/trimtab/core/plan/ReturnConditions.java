@@ -36,9 +36,6 @@ final class ReturnConditions {
     /** How long a target must be healthy before users return early, because others serve them worse. */
     static final Duration WORSE_AFTER = Duration.ofMinutes(5);
 
-    /** A network may see an outage so long before users leave. */
-    private static final Duration OUTAGE_SPREADS = Duration.ofMinutes(5);
-
     private final Target target;
     private final Situation situation;
     private final FailbackSpec failback;
@@ -75,29 +72,27 @@ final class ReturnConditions {
 
     /**
      * A network in which the CDN is down for all agents, although its outage is over elsewhere: a return would send these users
-     * to errors. One that failed before the outage does not count, because the CDN may only block its agents. Users on an origin
-     * do not wait.
+     * to errors. The wait has an end, because the CDN may only block the agents. Users on an origin do not wait.
      */
     private Optional<Network> stillDownIn() {
-        if (!target.standing().afterFault() || situation.onOriginsBp(target.region()) > 0) {
+        if (!target.standing().afterFault()
+                || situation.reached(networkWaitEnds())
+                || situation.originStandsIn(target.region())) {
             return Optional.empty();
         }
-        // Once a return has begun, only the end of the outage is known.
-        Instant earliest = target.state() instanceof TargetState.Away left
-                ? left.leftAt().minus(OUTAGE_SPREADS)
-                : target.verdict().sameUseSince();
         TreeMap<Network, Boolean> down = new TreeMap<>();
         for (Vote vote : target.verdict().votes()) {
             if (vote.state() != HealthState.UNKNOWN) {
-                down.merge(
-                        vote.network(),
-                        vote.state() == HealthState.UNHEALTHY && vote.since().isAfter(earliest),
-                        Boolean::logicalAnd);
+                down.merge(vote.network(), vote.state() == HealthState.UNHEALTHY, Boolean::logicalAnd);
             }
         }
         return down.keySet().stream()
                 .filter(network -> down.getOrDefault(network, false))
                 .findFirst();
+    }
+
+    private Instant networkWaitEnds() {
+        return target.verdict().sameUseSince().plus(failback.holdDownMax());
     }
 
     /**
@@ -292,7 +287,8 @@ final class ReturnConditions {
 
     private String missingNetworkOrSignal() {
         return stillDownIn()
-                .map(network -> "it is down in network " + network)
+                .map(network -> "it is down in network " + network + " (until "
+                        + networkWaitEnds().truncatedTo(ChronoUnit.SECONDS) + " at the latest)")
                 .or(() -> SignalGate.holds(target))
                 .map(why -> ", waiting because " + why)
                 .orElse("");

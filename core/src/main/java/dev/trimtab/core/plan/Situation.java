@@ -377,11 +377,8 @@ public record Situation(
         return new CapacityLimits(this);
     }
 
-    /** The share of origins that serve users of other targets, in basis points. */
-    int onOriginsBp(RegionId region) {
-        return probed(region)
-                .filter(origin -> !origin.edge() && origin.standsIn())
-                .mapToInt(Target::heldBp)
-                .sum();
+    /** Whether an origin serves users of other targets. */
+    boolean originStandsIn(RegionId region) {
+        return probed(region).anyMatch(target -> !target.edge() && target.standsIn());
     }
 }

@@ -112,11 +112,18 @@ public final class TargetComparison {
      */
     static Optional<Instant> originWaitsUntil(Verdict failing, Verdict origin, Stream<Verdict> edges) {
         ProbeCounts errors = failing.evidence().present();
-        boolean mayBeCause = errors.failed() > 0
+        Evidence direct = origin.evidence();
+        // Behind a gate, an origin has no probes yet, or only those fail that ran before the gate opened.
+        boolean comparable = direct.present().probes() > 0
+                && !(direct.presentContainsOutage() && direct.fresh().failed() == 0);
+        boolean mayBeCause = comparable
+                && errors.failed() > 0
                 && !totalFault(failing, origin)
-                && !farAbove(errors, origin.evidence().present());
-        boolean edgeInDoubt = edges.anyMatch(edge ->
-                edge.state().usable() && edge.evidence().present().failed() > 0 && !clearlyBetter(failing, edge));
+                && !farAbove(errors, direct.present());
+        boolean edgeInDoubt = edges.filter(edge -> edge.state().usable()
+                        || (edge.state() == Verdict.State.ORIGIN_FAULT
+                                && !edge.evidence().last().allFailed()))
+                .anyMatch(edge -> edge.evidence().present().failed() > 0 && !clearlyBetter(failing, edge));
         return mayBeCause || edgeInDoubt ? Optional.of(failing.downSince().plus(ORIGIN_WAITS_MAX)) : Optional.empty();
     }
 

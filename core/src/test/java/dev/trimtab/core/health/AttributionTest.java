@@ -324,7 +324,7 @@ class AttributionTest {
                 .build();
 
         Verdict verdict = Objects.requireNonNull(NameHealth.NONE
-                .next(spec, name, List.of(Scene.EU), scene.snapshot, scene.now)
+                .next(spec, name, List.of(Scene.EU), scene.snapshot, (region, any) -> true, scene.now)
                 .verdicts()
                 .get(Scene.EU)
                 .get(A));

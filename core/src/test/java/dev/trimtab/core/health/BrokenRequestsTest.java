@@ -8,6 +8,7 @@ import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.spec.FailureClass;
 import dev.trimtab.core.spec.ProbeKind;
 import java.time.Duration;
+import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.BiPredicate;
 import org.junit.jupiter.api.Test;
@@ -37,8 +38,8 @@ class BrokenRequestsTest {
     }
 
     @Test
-    void a_request_that_breaks_during_an_older_outage_counts() {
-        fail((cdn, kind) -> cdn.equals(A));
+    void every_request_counts_when_the_dead_edge_has_no_users() {
+        scene.withUsers = List.of(B);
         fail((cdn, kind) -> kind == ProbeKind.CACHED_OBJECT || cdn.equals(A));
 
         assertThat(scene.states()).allMatch(Verdict.State::fails);

@@ -271,6 +271,7 @@ class JudgingSwitchesTest {
                 scene.name,
                 List.of(new RegionId("af"), new RegionId("eu"), RegionId.DEFAULT),
                 scene.snapshot.next(spec, scene.reports, scene.now),
+                (region, cdn) -> true,
                 scene.now);
     }
 

@@ -75,6 +75,7 @@ public final class Scene {
     final Map<Integer, Report.Control> controls = new HashMap<>();
     final Set<Integer> silent = new HashSet<>();
     public Faults faults = (vantage, cdn, kind) -> Fault.NONE;
+    List<CdnId> withUsers = List.of(A, B);
     public HealthSnapshot snapshot = HealthSnapshot.NONE;
     public NameHealth health = NameHealth.NONE;
     Instant now = Instant.parse("2026-11-24T10:00:00Z");
@@ -163,7 +164,7 @@ public final class Scene {
     /** Evaluates without new reports. */
     void evaluate() {
         snapshot = snapshot.next(spec, reports, now);
-        health = health.next(spec, name, List.of(EU), snapshot, now);
+        health = health.next(spec, name, List.of(EU), snapshot, (region, cdn) -> withUsers.contains(cdn), now);
     }
 
     private void probe(int number) {

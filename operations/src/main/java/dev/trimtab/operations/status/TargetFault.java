@@ -69,7 +69,7 @@ record TargetFault(boolean down, int failedBp, SortedMap<Network, Integer> only)
         Evidence evidence = verdict.evidence();
         // The probes of the last minutes may be older than the fault, but not the newest ones.
         Duration older = name.spec().detect().interval().multipliedBy(CheckHealth.MEMORY_PROBES);
-        ProbeCounts seen = now.isBefore(verdict.since().plus(older)) ? evidence.last() : evidence.present();
+        ProbeCounts seen = now.isBefore(verdict.downSince().plus(older)) ? evidence.last() : evidence.present();
         return verdict.state() == Verdict.State.UNKNOWN || seen.probes() == 0 || seen.ratio() >= NEARLY_ALL
                 ? Shares.WHOLE
                 : Math.max(LEAST_BP, bp(seen.ratio()));

@@ -343,7 +343,7 @@ class ExpectedSharesTest {
                 edge a weight=100
                 edge b
                 0s automation recommend
-                1m fail b 100% * only=page2
+                1m fail b 100% *
                 10m fail a 100% *
                 end 11m
                 """)).contains("no other CDN works").doesNotContain("after taking the users");
@@ -398,29 +398,17 @@ class ExpectedSharesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"10m, 2h, 10000", "10m, 45m, 9900", "0s, 2h, 6900"})
-    void a_return_waits_for_a_network_in_which_the_outage_goes_on(String from, String until, int share) {
+    @CsvSource({"2h, 49m, 10000", "45m, 49m, 9900", "2h, 54m, 9900"})
+    void a_return_waits_for_a_network_that_is_down_but_not_for_ever(String until, String end, int share) {
         assertThat(lastShares("""
                 edge a weight=50
                 edge b weight=50
-                %s fail a 100%% * only=network
+                10m fail a 100%% * only=network
                 10m fail a 100%% *
                 12m fail a 0%% *
                 %s fail a 0%% * only=network
-                end 49m
-                """.formatted(from, until))).containsEntry("b", share);
-    }
-
-    @Test
-    void a_standby_with_more_capacity_takes_users_from_the_origin() {
-        assertThat(lastShares("""
-                edge a weight=100
-                edge b weight=0 capacity=50%
-                origin o
-                1m fail a 100% *
-                5m capacity b 100%
-                end 7m
-                """)).containsOnlyKeys("b");
+                end %s
+                """.formatted(until, end))).containsEntry("b", share);
     }
 
     @Test
@@ -504,7 +492,7 @@ class ExpectedSharesTest {
                 3m fail a 0% *
                 30m silent default-0
                 32m heard default-0
-                end 45m
+                end 42m
                 """)).containsEntry("a", 100);
     }
 
@@ -517,6 +505,77 @@ class ExpectedSharesTest {
                 5m fail b 100% *
                 end 15m
                 """)).contains("another still blocks").doesNotContain("no longer blocked");
+    }
+
+    @Test
+    void a_page_that_fails_everywhere_keeps_no_users_on_a_sorry_page() {
+        assertThat(lastShares("""
+                settings default probes=3
+                edge a weight=50
+                edge b weight=50
+                static s
+                1m fail a 100% *
+                1m fail b 100% *
+                5m fail a 0% *
+                5m fail b 0% *
+                1m fail a 100% * only=page2
+                1m fail b 100% * only=page2
+                end 9m
+                """)).doesNotContainKey("s");
+    }
+
+    @Test
+    void a_failover_despite_a_broken_page_outlasts_a_failing_provider() {
+        assertThat(lastShares("""
+                settings default probes=2
+                edge a weight=50
+                edge b weight=50
+                origin o
+                1m fail a 100% * only=page2
+                1m fail b 100% * only=page2
+                1m fail o 100% * only=page2
+                9m api dns1 fails
+                10m fail a 100% *
+                12m silent default-0
+                13m heard default-0
+                15m api dns1 works
+                end 17m
+                """)).containsOnlyKeys("b");
+    }
+
+    @Test
+    void a_gate_opens_for_a_partial_fault_of_the_only_edge() {
+        assertThat(lastShares("""
+                edge a weight=100
+                origin o gate
+                1m fail a 40% *
+                seed 1
+                end 5m
+                """)).containsOnlyKeys("o");
+    }
+
+    @Test
+    void a_return_empties_the_origin_before_a_standby() {
+        assertThat(lastShares("""
+                edge a weight=100
+                edge b weight=0 capacity=50%
+                origin o
+                1m fail a 100% *
+                10m fail a 0% *
+                end 36m
+                """)).isEqualTo(Map.of("a", 1_100, "b", 5_000, "o", 3_900));
+    }
+
+    @Test
+    void errors_of_one_edge_do_not_mute_the_agent_that_sees_the_other_one_dead() {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50
+                1m fail a 100% * only=network
+                10m fail b 15% *
+                seed 1
+                end 40m
+                """)).containsEntry("a", 5_000);
     }
 
     private static String alarms(String text) {

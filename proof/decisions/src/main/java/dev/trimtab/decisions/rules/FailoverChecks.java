@@ -186,8 +186,8 @@ final class FailoverChecks implements Check {
     }
 
     /**
-     * Whether every edge is dead, and users go to this target all the same: it still serves some page and theirs serves none or
-     * is drained, or theirs was removed and another region needs a write.
+     * Whether every edge is dead, and users go to this target all the same: it serves a page that fails at theirs, theirs
+     * is drained or a sorry page, or theirs was removed and another region needs a write.
      */
     private static boolean bestLeft(Situation now, String region, String cdn) {
         boolean somePage = !now.servesNoPage(region, cdn, 0);
@@ -197,7 +197,10 @@ final class FailoverChecks implements Check {
                 && now.losers(region).stream()
                         .allMatch(from -> now.configuration().cdn(from).isEmpty()
                                 ? writeNeeded
-                                : somePage && (now.drained(region, from, 0) || now.servesNoPage(region, from, 0)));
+                                : somePage
+                                        && (now.drained(region, from, 0)
+                                                || now.isSorryPage(from)
+                                                || now.servesWhatFails(region, cdn, from)));
     }
 
     private void relieved(Situation now, String region, String cdn, Findings findings) {

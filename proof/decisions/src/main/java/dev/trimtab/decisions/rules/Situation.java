@@ -343,6 +343,21 @@ final class Situation {
                         .anyMatch(fault -> fault.ratio() == 1 && t - fault.t() >= seconds));
     }
 
+    /** Whether some page fails less at one CDN than at another, and no page is dead only there. */
+    boolean servesWhatFails(String region, String cdn, String other) {
+        List<String> pages = settings().probeNames();
+        return pages.stream().anyMatch(page -> failing(region, cdn, page) < failing(region, other, page))
+                && pages.stream()
+                        .noneMatch(page -> failing(region, cdn, page) == 1 && failing(region, other, page) < MANY);
+    }
+
+    private double failing(String region, String cdn, String page) {
+        return faultsOfPage(region, cdn, page)
+                .mapToDouble(CaseEvent.Fail::ratio)
+                .max()
+                .orElse(0);
+    }
+
     /** The part of the requests for the worst page that fail, from 0 to 1. */
     double failing(String region, String cdn) {
         return health(region, cdn).failing();
