@@ -215,7 +215,7 @@ public enum Sentence {
     OURS_AGAIN("{subject} holds our records again"),
     ENDED("{subject} has ended"),
     UNBLOCKED("the failover of {names} is no longer blocked"),
-    STILL_BLOCKED("one cause is gone, but another still blocks the failover of {names}"),
+    STILL_BLOCKED("another cause now blocks the failover of {names}"),
     KEPT_AWAY("{cdn} is healthy again; a drain or mode observe keeps users away"),
     NO_LONGER_CONFIGURED("{cdn} is no longer a target, and has no users"),
     NO_TEST_WRITES("provider {provider} has no steered names any more"),

@@ -504,7 +504,7 @@ class ExpectedSharesTest {
                 1m fail a 100% *
                 5m fail b 100% *
                 end 15m
-                """)).contains("another still blocks").doesNotContain("no longer blocked");
+                """)).contains("another cause now blocks").doesNotContain("no longer blocked");
     }
 
     @Test
