@@ -67,7 +67,11 @@ final class GoalMoves {
         Plan same = situation.published();
         Plan without = withoutRemoved(refused);
         if (!without.sameSharesAs(same)) {
-            return removed(same, without);
+            // If a rule holds their move to targets that work, they are better off where they are than on a sorry page.
+            boolean toSorryPage = !refused.equals(Refused.NOTHING)
+                    && situation.allTargets().stream()
+                            .anyMatch(to -> to.sorryPage() && to.shareIn(without) > to.heldBp());
+            return toSorryPage ? Optional.empty() : removed(same, without);
         }
         boolean returning = returning();
         ToIntFunction<Target> most = to -> refused.refuses(to) || returning ? 0 : mayGain(to);

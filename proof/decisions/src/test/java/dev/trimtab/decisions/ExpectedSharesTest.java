@@ -578,6 +578,23 @@ class ExpectedSharesTest {
                 """)).containsEntry("a", 5_000);
     }
 
+    @Test
+    void users_of_a_removed_cdn_get_no_sorry_page_because_the_other_one_is_cold() {
+        var trace = Judge.run(CaseText.read("""
+                region default 100%
+                edge a weight=0 warm=90% cold=40%
+                edge b weight=10 warm=95% cold=40%
+                origin o capacity=40%
+                static s
+                1m weight a 10
+                1m remove b
+                end 5m
+                """));
+
+        assertThat(trace.shares()).allSatisfy(answer -> assertThat(answer.bp()).doesNotContainKey("s"));
+        assertThat(trace.alarms().toString()).contains("held by origin-load");
+    }
+
     private static String alarms(String text) {
         return Judge.run(CaseText.read("region default 100%\n" + text)).alarms().toString();
     }
