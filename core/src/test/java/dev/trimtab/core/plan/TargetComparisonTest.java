@@ -48,6 +48,7 @@ class TargetComparisonTest {
 
     @Test
     void a_random_difference_is_not_clearly_better() {
+        assertThat(TargetComparison.clearlyBetter(last(12, 3), last(12, 0))).isFalse();
         assertThat(TargetComparison.clearlyBetter(last(12, 3), last(12, 1))).isFalse();
         assertThat(TargetComparison.clearlyBetter(last(120, 30), last(120, 10)))
                 .as("both fail, and are compared again and again")
