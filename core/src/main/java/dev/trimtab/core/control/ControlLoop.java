@@ -35,6 +35,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiPredicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /**
  * The control loop. One round reads all inputs, decides for each name that is due, and hands the desired records to the
@@ -118,7 +119,10 @@ public final class ControlLoop {
         List<NameSpec> due = due(before, input);
         for (int first = 0; first < due.size(); first += BATCH) {
             List<NameSpec> batch = due.subList(first, Math.min(first + BATCH, due.size()));
-            propose(batch, before.isEmpty(), input).forEach(planned -> decide(planned, input));
+            List<Planned> plans = propose(batch, before.isEmpty(), input);
+            recentMoves.evaluated(plans.stream()
+                    .collect(Collectors.toMap(planned -> planned.name().name(), Planned::health)));
+            plans.forEach(planned -> decide(planned, input));
         }
         RoundView round = end(input);
         previous = Optional.of(input);
@@ -200,7 +204,10 @@ public final class ControlLoop {
      * @param result of the whole step, if it depends on no other name
      */
     private record Planned(
-            NameSpec name, Supplier<Reconciler.Candidate> candidate, Optional<Reconciler.Result> result) {}
+            NameSpec name,
+            NameHealth health,
+            Supplier<Reconciler.Candidate> candidate,
+            Optional<Reconciler.Result> result) {}
 
     /** The first half of each step. It depends on no other name, so it may run in parallel. */
     private List<Planned> propose(List<NameSpec> due, boolean evaluateAll, RoundInput input) {
@@ -208,10 +215,12 @@ public final class ControlLoop {
                 .map(name -> {
                     try {
                         Reconciler.Candidate candidate = plan(name, evaluateAll, input);
-                        return new Planned(name, () -> candidate, Reconciler.admitAlone(candidate));
+                        return new Planned(
+                                name, candidate.input().health(), () -> candidate, Reconciler.admitAlone(candidate));
                     } catch (RuntimeException bug) {
                         return new Planned(
                                 name,
+                                NameHealth.NONE,
                                 () -> {
                                     throw bug;
                                 },
@@ -313,7 +322,7 @@ public final class ControlLoop {
             return planned;
         }
         Reconciler.Candidate again = Reconciler.propose(known, step.with(records));
-        return new Planned(planned.name(), () -> again, Optional.empty());
+        return new Planned(planned.name(), planned.health(), () -> again, Optional.empty());
     }
 
     /** Remembers the result of a step, and reports its events. */

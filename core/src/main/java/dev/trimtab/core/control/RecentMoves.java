@@ -1,5 +1,6 @@
 package dev.trimtab.core.control;
 
+import dev.trimtab.core.health.NameHealth;
 import dev.trimtab.core.health.Verdict;
 import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.ClockSkewGuard;
@@ -11,6 +12,7 @@ import dev.trimtab.core.spec.Spec;
 import dev.trimtab.core.spec.TargetSpec;
 import dev.trimtab.core.status.NameView;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -20,7 +22,7 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Keeps track of which names left which CDN recently. Used only by the thread of the control loop. */
 public final class RecentMoves {
@@ -28,6 +30,12 @@ public final class RecentMoves {
 
     /** With returns and operators' moves, which must not delay a failover. */
     private final Map<CdnId, SequencedMap<SteeredName, Instant>> changed = new HashMap<>();
+
+    /** Health that is newer than the views of these names. */
+    private Map<SteeredName, NameHealth> evaluated = Map.of();
+
+    /** Counted at the first use after new verdicts. */
+    private Optional<SortedMap<CdnId, RecentFailovers.Spread>> counted = Optional.empty();
 
     /**
      * Starts a round.
@@ -37,17 +45,17 @@ public final class RecentMoves {
     public RecentFailovers begin(Spec spec, SortedMap<SteeredName, NameView> views, Instant now) {
         left.values().forEach(names -> forgetOld(names, now));
         changed.values().forEach(names -> forgetOld(names, now));
-        return new RecentFailovers(
-                spec.names().size(), cdn -> of(left, cdn), cdn -> of(changed, cdn), new Supplier<>() {
-                    private Optional<SortedMap<CdnId, RecentFailovers.Spread>> counted = Optional.empty();
+        evaluated(Map.of());
+        return new RecentFailovers(spec.names().size(), cdn -> of(left, cdn), cdn -> of(changed, cdn), () -> {
+            counted = counted.or(() -> Optional.of(spread(spec, views, evaluated)));
+            return counted.orElseThrow();
+        });
+    }
 
-                    // Counted at the first use, and unchanged until the end of the round.
-                    @Override
-                    public SortedMap<CdnId, RecentFailovers.Spread> get() {
-                        counted = counted.or(() -> Optional.of(spread(spec, views)));
-                        return counted.orElseThrow();
-                    }
-                });
+    /** Notes the health of the names that are decided next, so that each of them knows for which others a CDN fails. */
+    void evaluated(Map<SteeredName, NameHealth> names) {
+        evaluated = names;
+        counted = Optional.empty();
     }
 
     /** The names are ordered by time. The last ones go when the clock was set back. */
@@ -79,14 +87,22 @@ public final class RecentMoves {
 
     /** For how many names each CDN fails. */
     public static SortedMap<CdnId, RecentFailovers.Spread> spread(Spec spec, SortedMap<SteeredName, NameView> views) {
+        return spread(spec, views, Map.of());
+    }
+
+    private static SortedMap<CdnId, RecentFailovers.Spread> spread(
+            Spec spec, SortedMap<SteeredName, NameView> views, Map<SteeredName, NameHealth> newer) {
         TreeMap<CdnId, RecentFailovers.Spread> spread = new TreeMap<>();
-        for (NameView view : views.values()) {
-            List<TargetSpec> targets = Optional.ofNullable(
-                            spec.names().get(view.spec().name()))
-                    .map(NameSpec::targets)
+        for (NameSpec name : spec.names().values()) {
+            Collection<SortedMap<CdnId, Verdict>> regions = Optional.ofNullable(newer.get(name.name()))
+                    .map(NameHealth::verdicts)
+                    .or(() -> Optional.ofNullable(views.get(name.name())).map(NameView::verdicts))
+                    .map(SortedMap::values)
                     .orElse(List.of());
-            for (TargetSpec target : targets) {
-                List<Verdict.State> states = view.states(target.cdn()).stream()
+            for (TargetSpec target : name.targets()) {
+                List<Verdict.State> states = regions.stream()
+                        .flatMap(verdicts -> Stream.ofNullable(verdicts.get(target.cdn())))
+                        .map(Verdict::state)
                         .filter(state -> state != Verdict.State.UNKNOWN)
                         .toList();
                 if (!states.isEmpty()) {

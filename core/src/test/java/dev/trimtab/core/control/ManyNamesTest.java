@@ -34,6 +34,11 @@ class ManyNamesTest extends ManyNames {
         run(Duration.ofSeconds(2));
 
         assertThat(left()).isEqualTo(NAMES);
+        assertThat(names().stream()
+                        .map(name -> view(name).publication().orElseThrow().at())
+                        .distinct())
+                .as("in one round, so that no name is reported as held")
+                .hasSize(1);
     }
 
     /**
