@@ -14,8 +14,10 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
-import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.DoubleStream;
+import java.util.stream.IntStream;
 
 /**
  * Moves users to the targets that have room for them. When a limit binds, all regions move the same part of their users,
@@ -39,6 +41,15 @@ final class Allocation {
             return new Users(region, from, bp, others);
         }
 
+        /** Without the targets for which users of the same region wait: these can take any room there themselves. */
+        private Users avoiding(List<Users> waiting) {
+            List<CdnId> awaited = waiting.stream()
+                    .filter(others -> others.region.equals(region))
+                    .flatMap(others -> others.to.stream().flatMap(List::stream))
+                    .toList();
+            return toward(without(to, awaited::contains));
+        }
+
         /** They go to this origin only if no other target has room: a CDN loads it less, even with a cold cache. */
         private Users last(CdnId origin) {
             List<List<CdnId>> others = new ArrayList<>(without(to, origin::equals));
@@ -55,6 +66,8 @@ final class Allocation {
     private final SortedMap<RegionId, SortedMap<CdnId, Integer>> shares = new TreeMap<>();
     /** The limits that have stopped the users of the last move. */
     private final List<CapacityLimits.Limit> full = new ArrayList<>();
+    /** The shares before others made room; empty for other moves. */
+    private Map<RegionId, SortedMap<CdnId, Integer>> beforeRoom = Map.of();
 
     Allocation(Situation situation, CapacityLimits limits, Plan start) {
         this(situation, limits, situation.use(), CapacityLimits.basisPoints(start));
@@ -89,6 +102,15 @@ final class Allocation {
         return full.isEmpty() ? Optional.empty() : Optional.of(full.getLast());
     }
 
+    /** The limits that stopped users of a region, for reasons. */
+    String fullIn(RegionId region) {
+        return full.stream()
+                .filter(limit -> limit.regions().contains(region))
+                .map(CapacityLimits.Limit::toString)
+                .distinct()
+                .collect(Collectors.joining(", "));
+    }
+
     SortedMap<CdnId, Integer> in(RegionId region) {
         return shares.computeIfAbsent(region, added -> new TreeMap<>());
     }
@@ -107,14 +129,8 @@ final class Allocation {
 
     /** Moves as many users as there is room for. Returns those who stay. */
     List<Users> move(List<Users> all) {
-        return move(all, Users::from);
-    }
-
-    /** @param source the target whose share the users are still part of */
-    private List<Users> move(List<Users> all, Function<Users, Optional<CdnId>> source) {
         full.clear();
-        List<Flow> flows =
-                all.stream().map(users -> new Flow(users, source.apply(users))).toList();
+        List<Flow> flows = all.stream().map(Flow::new).toList();
         while (flows.stream().anyMatch(flow -> flow.groups.hasNext())) {
             flows.forEach(Flow::nextGroup);
             fill(flows);
@@ -145,19 +161,37 @@ final class Allocation {
             List<Users> waiting,
             CapacityLimits.Limit limit,
             BiFunction<RegionId, CapacityLimits.Limit, List<List<CdnId>>> others) {
+        List<Users> movable = situation.regions().stream()
+                .map(region -> new Users(
+                        region, Optional.of(limit.cdn()), heldBp(region, limit.cdn()), others.apply(region, limit)))
+                .map(users -> limit.origin() ? users : users.avoiding(waiting))
+                .filter(users -> !users.to().isEmpty())
+                .toList();
+        List<Users> following = limit.origin()
+                ? waiting.stream().map(users -> users.last(limit.cdn())).toList()
+                : waiting;
         List<Users> best = waiting;
         Allocation room = this;
-        for (int tenths = 1; tenths <= 10 && !best.isEmpty(); tenths++) {
-            for (boolean swap : List.of(false, true)) {
+        for (double part : partsToTry(load(limit, waiting), load(limit, movable))) {
+            List<Users> leaving = movable.stream()
+                    .map(users -> users.left((int) Math.ceil(users.bp() * part - 1e-9)))
+                    .toList();
+            // Others may need the places of those who wait. That fits only if enough of these can leave afterwards.
+            for (List<Users> uncounted : List.of(List.<Users>of(), waiting)) {
                 Allocation more = with(use);
-                List<Users> left = more.afterOthers(waiting, limit, others, tenths, swap);
+                more.beforeRoom = shares;
+                more.moveWithout(uncounted, leaving);
+                List<Users> left = more.move(following);
                 boolean enough = left.isEmpty()
                         ? !best.isEmpty()
                         : sum(left) <= sum(best) - (room == this ? GoalMoves.MORE_BP : 1);
-                if (enough && limits.fit(shares, more.shares, use).part() == 1) {
+                if (enough && limits.fit(shares, more.shares, use, shares).part() == 1) {
                     best = left;
                     room = more;
                 }
+            }
+            if (best.isEmpty()) {
+                break;
             }
         }
         if (room != this) {
@@ -168,36 +202,27 @@ final class Allocation {
         return best;
     }
 
-    /**
-     * Moves a part of the users of a full target, and then those who wait for it.
-     *
-     * @param swap whether those who wait leave at the same time, so that others can take their places
-     */
-    private List<Users> afterOthers(
-            List<Users> all,
-            CapacityLimits.Limit limit,
-            BiFunction<RegionId, CapacityLimits.Limit, List<List<CdnId>>> others,
-            int tenths,
-            boolean swap) {
-        List<Users> leaving = situation.regions().stream()
-                .map(region -> new Users(
-                        region,
-                        Optional.of(limit.cdn()),
-                        heldBp(region, limit.cdn()) * tenths / 10,
-                        others.apply(region, limit)))
-                .toList();
-        List<Users> waiting = limit.origin()
-                ? all.stream().map(users -> users.last(limit.cdn())).toList()
-                : all;
-        if (!swap) {
-            move(leaving);
-            return move(waiting);
-        }
-        waiting.forEach(users -> in(users.region()).merge(users.from().orElseThrow(), -users.bp(), Integer::sum));
-        move(leaving);
-        List<Users> left = move(waiting, users -> Optional.empty());
-        left.forEach(users -> in(users.region()).merge(users.from().orElseThrow(), users.bp(), Integer::sum));
-        return left;
+    /** Tenths of the movable load, which leave some room to spare. Then an even exchange, which fits even if all limits are reached. */
+    private static double[] partsToTry(double waiting, double movable) {
+        return DoubleStream.concat(
+                        IntStream.rangeClosed(1, 10).mapToDouble(tenths -> tenths / 10.0),
+                        waiting < movable ? DoubleStream.of(waiting / movable) : DoubleStream.empty())
+                .toArray();
+    }
+
+    /** The load of users when they are on the target of this limit. */
+    private static double load(CapacityLimits.Limit limit, List<Users> all) {
+        return all.stream()
+                .filter(users -> !users.to().isEmpty())
+                .mapToDouble(users -> users.bp() * limit.cost(users.region(), limit.cdn()))
+                .sum();
+    }
+
+    /** Moves users as if some others had left their targets already. */
+    private void moveWithout(List<Users> uncounted, List<Users> moving) {
+        uncounted.forEach(users -> in(users.region()).merge(users.from().orElseThrow(), -users.bp(), Integer::sum));
+        move(moving);
+        uncounted.forEach(users -> in(users.region()).merge(users.from().orElseThrow(), users.bp(), Integer::sum));
     }
 
     static int sum(List<Users> all) {
@@ -225,14 +250,12 @@ final class Allocation {
     /** Users on their way to one group of targets after the other. */
     private static final class Flow {
         private final Users users;
-        private final Optional<CdnId> from;
         private final Iterator<List<CdnId>> groups;
         private List<CdnId> to = List.of();
         private int leftBp;
 
-        Flow(Users users, Optional<CdnId> from) {
+        Flow(Users users) {
             this.users = users;
-            this.from = from;
             this.groups = users.to().iterator();
             this.leftBp = users.bp();
         }
@@ -253,17 +276,17 @@ final class Allocation {
             List<SortedMap<CdnId, Integer>> wanted = new ArrayList<>();
             for (Flow flow : open) {
                 SortedMap<CdnId, Integer> gains = all.divide(flow.leftBp, flow.users.region(), flow.to);
-                gains.forEach((cdn, bp) -> all.move(flow.users.region(), flow.from, cdn, bp));
+                gains.forEach((cdn, bp) -> all.move(flow.users.region(), flow.users.from(), cdn, bp));
                 wanted.add(gains);
             }
-            CapacityLimits.Fit fit = limits.fit(shares, all.shares, use);
+            CapacityLimits.Fit fit = limits.fit(shares, all.shares, use, beforeRoom);
             // Providers that hold one answer move all users or none.
             double part = situation.oneAnswer() && fit.part() < 1 ? 0 : fit.part();
             for (int i = 0; i < open.size(); i++) {
                 Flow flow = open.get(i);
                 wanted.get(i).forEach((cdn, bp) -> {
                     int moved = (int) Math.floor(bp * part + 1e-9);
-                    move(flow.users.region(), flow.from, cdn, moved);
+                    move(flow.users.region(), flow.users.from(), cdn, moved);
                     flow.leftBp -= moved;
                 });
             }
@@ -280,7 +303,7 @@ final class Allocation {
     private static boolean loads(CapacityLimits.Limit limit, Flow flow, CdnId on) {
         RegionId region = flow.users.region();
         return limit.cost(region, on)
-                > flow.from.map(from -> limit.cost(region, from)).orElse(0.0) + 1e-9;
+                > flow.users.from().map(from -> limit.cost(region, from)).orElse(0.0) + 1e-9;
     }
 
     private void move(RegionId region, Optional<CdnId> from, CdnId to, int bp) {

@@ -100,6 +100,10 @@ public final class CapacityLimits {
             return load;
         }
 
+        boolean allows(Plan plan) {
+            return load(plan) <= limitBp + ROUNDING_BP;
+        }
+
         /** The part of the load that comes from the users of the CDN itself. */
         public double direct(Plan plan) {
             return direct(basisPoints(plan));
@@ -292,7 +296,7 @@ public final class CapacityLimits {
 
     /** Whether no limit is exceeded. */
     boolean allow(Plan plan) {
-        return limits.stream().allMatch(limit -> limit.load(plan) <= limit.limitBp() + ROUNDING_BP);
+        return limits.stream().allMatch(limit -> limit.allows(plan));
     }
 
     /** Whether the CDNs can serve these shares once their caches are warm. */
@@ -334,6 +338,19 @@ public final class CapacityLimits {
 
     /** How much of a change the limits allow. A limit that is exceeded already must not be exceeded further. */
     Fit fit(Map<RegionId, SortedMap<CdnId, Integer>> from, Map<RegionId, SortedMap<CdnId, Integer>> to, Use use) {
+        return fit(from, to, use, Map.of());
+    }
+
+    /**
+     * The same for one half of a change.
+     *
+     * @param start the shares before both halves: an origin may get back the load that it had then
+     */
+    Fit fit(
+            Map<RegionId, SortedMap<CdnId, Integer>> from,
+            Map<RegionId, SortedMap<CdnId, Integer>> to,
+            Use use,
+            Map<RegionId, SortedMap<CdnId, Integer>> start) {
         boolean direct = use == Use.DIRECT || use == Use.LASTING;
         double furthest = 1;
         Optional<Limit> by = Optional.empty();
@@ -342,6 +359,9 @@ public final class CapacityLimits {
             double after = direct ? limit.direct(to) : limit.load(to);
             double hard = use == Use.HEADROOM && limit.origin() ? withHeadroom(limit) : limit.limitBp();
             double most = use == Use.LASTING && demandMoves ? hard * GIVEN_UP_TO : hard;
+            if (limit.origin() && !direct) {
+                most = Math.max(most, limit.load(start));
+            }
             if (after <= Math.max(most + ROUNDING_BP, before) + 1e-6) {
                 continue;
             }
