@@ -26,7 +26,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /**
- * Evaluates one target in one region, from the {@link CheckHealth} of each of its checks. {@link NameHealth} decides in two
+ * Evaluates one target in one region, from the {@link CheckHealth} of each of its checks. {@link NameHealth} decides in three
  * steps whether a target is down ({@code UNHEALTHY}):
  *
  * <ol>
@@ -34,6 +34,7 @@ import java.util.function.Supplier;
  *       its worst check on the users' path; vantages that are at fault themselves have no vote ({@link FaultyVantages}).
  *       The target is down if a {@link Quorum} of networks votes {@code UNHEALTHY} and the same probe fails for a quorum,
  *       or if the target's host name does not resolve for a quorum.
+ *   <li>If no target is usable, {@link BrokenRequests} may evaluate them again, without the requests that fail at all of them.
  *   <li>It passes the evaluations of all targets to {@link FaultAttributor}, which compares them. An edge that fails because
  *       of the origin behind it is not down, but {@code ORIGIN_FAULT}.
  * </ol>

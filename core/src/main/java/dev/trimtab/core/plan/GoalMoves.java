@@ -79,7 +79,6 @@ final class GoalMoves {
                 ? GoalShares.of(situation, same, GoalMoves::staysAway)
                 : goal();
         Plan byWeight = reachable.from(same, Shares.WHOLE, most, from -> from.usable() && !awaitsReturn(from));
-        noteSignals();
         double part = part(same, byWeight, situation.use());
         if (limits.exceeded(reachable.plan()).isEmpty()) {
             // The reserve below a limit stays free. Otherwise users of other regions would have to free it, write after
@@ -104,12 +103,18 @@ final class GoalMoves {
                 : allowed;
         boolean asks = !worthAWrite.test(allowed) && worthAWrite.test(offered);
         Plan plan = asks ? offered : allowed;
+        noteWaits(plan);
         for (CapacityLimits.Limit limit : exceeded) {
             for (RegionId region : limit.regions()) {
                 if (plan.in(region).of(limit.cdn()) < same.in(region).of(limit.cdn())) {
                     notes.accept(
                             region,
-                            limit.cdn() + " had more users than it can serve: " + limit + (asks ? ASKS_FIRST : ""));
+                            limit.cdn()
+                                    + (limit.allows(same)
+                                            ? " is near its limit: "
+                                            : " has more users than it can serve: ")
+                                    + limit
+                                    + (asks ? ASKS_FIRST : ""));
                 }
             }
         }
@@ -138,12 +143,15 @@ final class GoalMoves {
                         .isPresent();
     }
 
-    /** Notes the targets in use that signals keep from getting more users. */
-    private void noteSignals() {
+    /** Notes the targets in use that their health or their signals keep from getting more users. */
+    private void noteWaits(Plan next) {
         situation.regions().stream()
                 .flatMap(situation::targets)
-                .filter(to -> to.in() && to.healthy() && to.shareIn(goal().plan()) > to.heldBp() + ROUNDING_BP)
-                .forEach(to -> signal(to)
+                .filter(to -> to.in() && to.usable() && to.shareIn(goal().plan()) > to.heldBp() + ROUNDING_BP)
+                .filter(to -> to.shareIn(next) <= to.heldBp())
+                .forEach(to -> (to.healthy()
+                                ? signal(to)
+                                : Optional.of("it is degraded: " + to.verdict().reason()))
                         .ifPresent(why -> notes.accept(to.region(), to + " gets no more users because " + why)));
     }
 
@@ -345,13 +353,21 @@ final class GoalMoves {
         if (waits) {
             return Optional.empty();
         }
-        if (part(same, without, situation.use()) < 1
+        boolean fits = part(same, without, situation.use()) == 1;
+        if (!fits
                 && situation.regions().stream().anyMatch(this::hasTrouble)
                 && GoalShares.repaired(gatesMayOpen() ? situation.withOpenGates() : situation, without)
                         .enough()) {
             situation.regions().forEach(region -> noteRemoved(same, region, "until the others have capacity for it"));
             return Optional.empty();
         }
+        String atOnce = fits || situation.oneAnswer()
+                ? ""
+                : ", so all its users leave at once: with weight 0, they would leave as limits allow";
+        same.shares()
+                .forEach((region, shares) -> situation
+                        .removed(shares)
+                        .forEach(cdn -> notes.accept(region, cdn + " is no longer a target" + atOnce)));
         return Proposal.of(situation, Why.REBALANCE, same, without, false);
     }
 
@@ -477,7 +493,10 @@ final class GoalMoves {
     private Optional<Proposal> withoutFull(Refused refused, CapacityLimits.Limit full, List<Target> waiting) {
         Refused rest = refused.with(full);
         Optional<Proposal> others = rest.equals(refused) ? Optional.empty() : returned(rest);
-        note(waiting, to -> "a return waits for " + full);
+        Plan after = others.map(Proposal::plan).orElse(situation.published());
+        note(
+                waiting.stream().filter(to -> to.shareIn(after) <= to.heldBp()).toList(),
+                to -> "a return waits for " + full);
         return others;
     }
 

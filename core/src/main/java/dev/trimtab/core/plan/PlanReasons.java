@@ -59,11 +59,15 @@ public final class PlanReasons {
             health(target, share).ifPresent(reasons::add);
             // A closed gate may be the reason why the probes fail.
             target.barred().ifPresent(why -> reasons.add(target + " gets no more share: " + why));
-            // The planner has noted the steps of returns.
-            if (share <= target.heldBp() || target.in()) {
+            // The planner has noted why a share changes.
+            if (share == target.heldBp() || target.drained()) {
                 state(target).ifPresent(reasons::add);
             }
         });
+        situation
+                .targets(region)
+                .filter(page -> page.sorryPage() && shares.of(page.cdn()) < page.heldBp())
+                .forEach(page -> reasons.add("users leave the sorry page " + page));
         reasons.addAll(notes);
         return List.copyOf(reasons);
     }

@@ -367,11 +367,13 @@ public final class Planner {
         }
         if (why == Why.RELIEF) {
             leaving.stream().filter(users -> !left.contains(users)).forEach(users -> {
-                CdnId from = users.from().orElseThrow();
+                Target from = situation.target(users.region(), users.from().orElseThrow());
                 note(
                         users.region(),
                         from + " gives up " + Shares.percent(users.bp()) + ": "
-                                + situation.verdict(users.region(), from).reason());
+                                + (from.ending()
+                                        ? from.endOfContract()
+                                        : from.verdict().reason()));
             });
         }
         situation.regions().stream()
@@ -392,10 +394,7 @@ public final class Planner {
                     region,
                     from + " keeps " + Shares.percent(waits ? base.in(region).of(from) : users.bp())
                             + ": no other target has capacity for it ("
-                            + allocation
-                                    .full()
-                                    .map(CapacityLimits.Limit::toString)
-                                    .orElse("") + ")"
+                            + allocation.fullIn(region) + ")"
                             + (waits && moved > 0 ? ", and a small part waits for a later DNS change" : ""));
             if (waits) {
                 early.add(region);

@@ -156,6 +156,11 @@ record Target(Situation situation, RegionId region, CdnId cdn) {
         return situation.reached(Situation.leavesAt(spec()));
     }
 
+    /** Why a target that is {@link #ending} loses its users. */
+    String endOfContract() {
+        return "its contract ends on " + spec().endsOn().orElseThrow() + " (endsOn)";
+    }
+
     /** The name of the CDN, for reasons. */
     @Override
     public String toString() {

@@ -58,7 +58,7 @@ class RecoveredEdgeTest {
         bench.after(Duration.ofMinutes(3));
         assertThat(bench.share(A)).isZero();
         assertThat(offeredBp()).isEqualTo(4_000);
-        assertThat(bench.offered().because()).contains("b had more users than it can serve", "approval");
+        assertThat(bench.offered().because()).contains("b has more users than it can serve", "approval");
 
         bench.approves = true;
         bench.after(MOMENT);

@@ -1,0 +1,107 @@
+package dev.trimtab.decisions;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.trimtab.decisions.cases.CaseText;
+import dev.trimtab.decisions.rules.Judge;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** The reason of a decision says what really happens. */
+class ExpectedReasonsTest {
+    @Test
+    void a_new_weight_says_why_it_waits() {
+        assertThat(reasons("""
+                edge a weight=50
+                edge b weight=50
+                1m slow b 170% *
+                5m weight a 0
+                end 6m
+                """).getLast()).contains("b gets no more users because it is degraded");
+    }
+
+    @Test
+    void a_partial_move_does_not_name_the_old_share_as_the_new_one() {
+        assertThat(reasons("""
+                edge a weight=50
+                edge b weight=50
+                1m fail b 12% *
+                end 11m
+                """))
+                .filteredOn(reason -> reason.startsWith("WRITE ESCAPE"))
+                .hasSize(2)
+                .allSatisfy(reason -> assertThat(reason).contains("b gives up").doesNotContain("is reduced to"));
+    }
+
+    @Test
+    void users_leave_a_sorry_page_for_that_reason() {
+        assertThat(reasons("""
+                edge a weight=50
+                edge b weight=50 capacity=70%
+                static s
+                1m fail a 100% *
+                5m fail a 0% *
+                end 7m
+                """))
+                .anySatisfy(reason -> assertThat(reason).contains("→ a 30 %, b 70 % (users leave the sorry page s)"));
+    }
+
+    @Test
+    void a_removal_that_is_held_says_how_to_move_the_users_in_parts() {
+        assertThat(reasons("""
+                edge a weight=0 warm=90% cold=40%
+                edge b weight=10 warm=95% cold=40%
+                origin o capacity=40%
+                1m weight a 10
+                1m remove b
+                end 2m
+                """).getLast()).contains("held by origin-load", "b is no longer a target", "with weight 0");
+    }
+
+    @Test
+    void every_limit_that_keeps_users_on_a_dead_edge_is_named() {
+        assertThat(reasons("""
+                edge a weight=50
+                edge b weight=50 capacity=60%
+                origin o capacity=10%
+                1m fail a 100% *
+                end 2m
+                """).getLast()).contains("capacity of b (60.0 %), origin load of o (9.0 %)");
+    }
+
+    @Test
+    void a_cdn_within_its_capacity_is_not_called_overloaded() {
+        assertThat(reasons("""
+                edge a weight=50 capacity=60%
+                edge b weight=50
+                edge c
+                0s demand 80%
+                1m fail b 100% *
+                end 2m
+                """).toString()).contains("a is near its limit").doesNotContain("more users than");
+    }
+
+    @Test
+    void a_return_that_takes_a_step_is_not_said_to_wait() {
+        assertThat(reasons("""
+                settings fast
+                region fr 30%
+                edge a weight=100
+                edge c weight=30 capacity=30%
+                edge d
+                1m fail a 100% default
+                4m fail a 100% fr
+                5m fail a 0% default
+                end 9m
+                """))
+                .filteredOn(reason -> reason.startsWith("WRITE RETURN"))
+                .isNotEmpty()
+                .allSatisfy(reason -> assertThat(reason).doesNotContain("a return waits"));
+    }
+
+    private static List<String> reasons(String text) {
+        return Judge.run(CaseText.read("region default 70%\n" + text)).why().stream()
+                .map(why -> why.text())
+                .toList();
+    }
+}
