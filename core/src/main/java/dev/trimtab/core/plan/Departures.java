@@ -35,6 +35,9 @@ final class Departures {
     /** Edges that failed because of their origin count as working at most so much later than the origin. */
     private static final Duration EDGES_FOLLOW = Duration.ofMinutes(2);
 
+    /** For so long after an origin has recovered, edges may still answer with its errors from their caches. */
+    private static final Duration ERRORS_CACHED = Duration.ofMinutes(1);
+
     /** Below this failure ratio the real page serves users better than a sorry page. */
     private static final double NEARLY_ALL = 0.9;
 
@@ -101,39 +104,62 @@ final class Departures {
 
     private Optional<Departure> fromSorryPage(Target page) {
         List<List<CdnId>> to = ranked(
-                other -> mostlyWorks(other) && !awaitsEdges(other),
+                other -> mostlyWorks(other) && awaitsEdges(other).isEmpty(),
                 other -> other.in() || (other.healthy() && other.rested()));
         return leave(
                 page,
                 page.heldBp(),
                 to,
                 () -> targets()
-                        .filter(origin -> mostlyWorks(origin) && awaitsEdges(origin))
-                        .findFirst()
-                        .map(origin -> page + " keeps " + Shares.percent(page.heldBp()) + " until "
-                                + edgesFollowBy(origin).truncatedTo(ChronoUnit.SECONDS)
-                                + " at the latest: " + origin + " works again, and an edge is recovering"));
+                        .filter(Departures::mostlyWorks)
+                        .flatMap(origin -> awaitsEdges(origin)
+                                .map(until -> page + " keeps " + Shares.percent(page.heldBp()) + " until "
+                                        + until.truncatedTo(ChronoUnit.SECONDS)
+                                        + ": " + origin + " works again, and an edge may follow")
+                                .stream())
+                        .findFirst());
     }
 
-    /** Whether an origin has just recovered, and an edge is about to. From the origin, users would return to it only in steps. */
-    private boolean awaitsEdges(Target origin) {
-        return !origin.edge()
-                && origin.weight() == 0
-                && !situation.reached(edgesFollowBy(origin))
-                && targets()
-                        .filter(edge -> edge.edge() && !edge.drained() && !mostlyWorks(edge))
-                        .map(edge -> edge.verdict().evidence().last())
-                        .anyMatch(last -> last.probes() > 0 && last.ratio() <= HALF);
+    /**
+     * Until when an origin that has just recovered gets no users of a sorry page, because an edge is about to recover, too. From the
+     * origin, they would return to it only in steps.
+     */
+    private Optional<Instant> awaitsEdges(Target origin) {
+        return targets()
+                .filter(edge ->
+                        !origin.edge() && origin.weight() == 0 && edge.edge() && !edge.drained() && !mostlyWorks(edge))
+                .flatMap(edge -> {
+                    ProbeCounts last = edge.verdict().evidence().last();
+                    return last.probes() > 0 && last.ratio() <= HALF
+                            ? Stream.of(origin.verdict().sameUseSince().plus(EDGES_FOLLOW))
+                            : errorsCachedUntil(edge.verdict(), origin).stream();
+                })
+                .max(Instant::compareTo)
+                .filter(until -> !situation.reached(until));
     }
 
-    private static Instant edgesFollowBy(Target origin) {
-        return origin.verdict().sameUseSince().plus(EDGES_FOLLOW);
+    /** Empty unless the edge began to fail during an outage of this origin, which has no users. */
+    private static Optional<Instant> errorsCachedUntil(Verdict edge, Target origin) {
+        Instant recovered = origin.verdict().sameUseSince();
+        boolean together = origin.state() instanceof TargetState.Out out
+                && edge.state().fails()
+                && edge.since().isBefore(recovered)
+                && edge.downSince().isAfter(out.since().minus(ERRORS_CACHED));
+        // Behind a gate, an origin seems to recover when the gate opens.
+        return together
+                        && origin.weight() == 0
+                        && !origin.standsIn()
+                        && !origin.spec().gated()
+                ? Optional.of(recovered.plus(ERRORS_CACHED))
+                : Optional.empty();
     }
 
     /** The sorry pages that are due and, if there are any, the targets for which users would leave them at once. */
     private Predicate<Target> sorryPageOrBetter(Verdict failing) {
         boolean due = targets().anyMatch(page -> sorryPageDue(page, failing)) && !awaitsProof();
-        return to -> due && (sorryPageDue(to, failing) || mostlyWorks(to));
+        return to -> due
+                && (sorryPageDue(to, failing)
+                        || (mostlyWorks(to) && awaitsEdges(to).isEmpty()));
     }
 
     /** Whether a target serves users better than a sorry page. */
@@ -207,7 +233,10 @@ final class Departures {
                         && other.heldBp() > 0
                         && !other.cdn().equals(failing.target().cdn()))
                 .map(Target::verdict);
-        return TargetComparison.originWaitsUntil(failing, to.verdict(), edges)
+        return Stream.of(
+                        TargetComparison.originWaitsUntil(failing, to.verdict(), edges), errorsCachedUntil(failing, to))
+                .flatMap(Optional::stream)
+                .max(Instant::compareTo)
                 .filter(until -> !situation.reached(until));
     }
 
@@ -394,7 +423,7 @@ final class Departures {
                 recovered == Recovered.IF_APPROVED || situation.failback().mode() != FailbackSpec.Mode.MANUAL;
         return ranked(to -> !to.cdn().equals(full)
                 && !to.sorryPage()
-                && to.healthy()
+                && (to.healthy() || (to.in() && to.edge() && to.returns().withoutErrors()))
                 && situation.reached(mayReturnFrom(to))
                 && (to.in()
                         || (recovered == Recovered.ANY
@@ -520,6 +549,7 @@ final class Departures {
         RECOVERED,
         /** An edge that users have left, and that is DEGRADED without present errors of its own. */
         WITHOUT_ERRORS,
+        STANDBY_WITH_ERRORS,
         ORIGIN,
         /** An edge that users have left and that is not healthy, or one that ends or is drained. */
         DOUBTFUL,
@@ -560,15 +590,23 @@ final class Departures {
             return Rank.IN_USE;
         }
         return switch (to.spec().kind()) {
-            case EDGE ->
-                in
-                        ? Rank.STANDBY
-                        : to.healthy()
-                                ? Rank.RECOVERED
-                                : to.returns().withoutErrors() ? Rank.WITHOUT_ERRORS : Rank.DOUBTFUL;
+            case EDGE -> in ? rankOfStandby(to) : rankAfterFault(to);
             case ORIGIN -> Rank.ORIGIN;
             case STATIC -> Rank.SORRY_PAGE;
         };
+    }
+
+    private static Rank rankOfStandby(Target edge) {
+        return edge.is(Verdict.State.DEGRADED) && !edge.returns().withoutErrors()
+                ? Rank.STANDBY_WITH_ERRORS
+                : Rank.STANDBY;
+    }
+
+    private static Rank rankAfterFault(Target edge) {
+        if (edge.healthy()) {
+            return Rank.RECOVERED;
+        }
+        return edge.returns().withoutErrors() ? Rank.WITHOUT_ERRORS : Rank.DOUBTFUL;
     }
 
     private Target target(CdnId cdn) {

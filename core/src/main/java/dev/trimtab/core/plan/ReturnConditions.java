@@ -148,6 +148,11 @@ final class ReturnConditions {
                         .isPresent();
     }
 
+    /** Whether no hold-down keeps users away: it is over, or ends early because the others are worse. */
+    boolean due() {
+        return target.rested() || over(target.state());
+    }
+
     /** Since when a CDN that users left has been healthy; empty when it is not healthy now. */
     Optional<Instant> cleanSince(Optional<Instant> before) {
         return clean() ? before.or(() -> Optional.of(situation.now())) : Optional.empty();
@@ -189,7 +194,7 @@ final class ReturnConditions {
         Duration holdDown = target.standing().relapses().holdDown(failback, situation.now());
         boolean justReduced = target.state() instanceof TargetState.Eased eased
                 && !situation.reached(eased.steppedAt().plus(holdDown));
-        return target.rested()
+        return due()
                 || ((onlySlow() || !justReduced)
                         && situation.reached(verdict.sameUseSince().plus(holdDown))
                         && TargetComparison.likelyGain(from.verdict(), verdict));
@@ -202,7 +207,10 @@ final class ReturnConditions {
 
     /** The same, or the CDN is DEGRADED only for past errors or for requests that fail at every target. */
     boolean withoutErrors() {
-        return onlySlow() || (target.usable() && target.verdict().cause().isEmpty() && !fails(CLEAN_ALPHA));
+        Verdict verdict = target.verdict();
+        return onlySlow()
+                || (target.usable()
+                        && ((verdict.cause().isEmpty() && !fails(CLEAN_ALPHA)) || TargetComparison.faultOver(verdict)));
     }
 
     /** Whether health and latency of the CDN allow more users. */
@@ -237,10 +245,7 @@ final class ReturnConditions {
     /** What the users who left the CDN wait for, and until when; empty when none wait. */
     Optional<String> missing() {
         String held = Shares.percent(target.heldBp());
-        String never = target.spec()
-                .endsOn()
-                .map(day -> ", and its users do not return: its contract ends on " + day + " (endsOn)")
-                .orElse("");
+        String never = target.ending() ? ", and its users do not return: " + target.endOfContract() : "";
         return switch (target.state()) {
             case TargetState.Out out ->
                 Optional.of(target + (target.ending() ? " is out" + never : missing(out) + missingWindow()));

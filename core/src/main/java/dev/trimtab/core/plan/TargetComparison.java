@@ -236,8 +236,17 @@ public final class TargetComparison {
 
     /** Whether too many probes in a row have passed for the fault that the longer periods still show. */
     private static boolean justEnded(Evidence evidence) {
+        return chanceOfPassedRun(evidence) < JUST_ENDED;
+    }
+
+    /** The same, and so certainly that the target may get users. */
+    static boolean faultOver(Verdict target) {
+        return chanceOfPassedRun(target.evidence()) < OVER;
+    }
+
+    private static double chanceOfPassedRun(Evidence evidence) {
         double before = Math.max(evidence.fresh().ratio(), evidence.trimmed().ratio());
-        return new ProbeCounts(evidence.passedInARow(), 0).tailBelow(before) < JUST_ENDED;
+        return new ProbeCounts(evidence.passedInARow(), 0).tailBelow(before);
     }
 
     /** A slow answer is better than an error. A new fault shows in the present probes first, a small one in the longer period. */

@@ -149,7 +149,7 @@ public final class TargetMemory {
 
     /**
      * Whether a target gains users as a step of its return. A relief or a rebalancing counts only after the hold-down. With
-     * manual failback, a rebalancing also needs an approval.
+     * manual failback, a rebalancing also needs an approval, and latency alone begins no return.
      */
     private boolean isStep(Target target) {
         if (afterBp(target) <= target.heldBp()) {
@@ -158,11 +158,18 @@ public final class TargetMemory {
         Planner.Proposal moves = accepted.orElseThrow();
         return switch (moves.why()) {
             case RETURN -> true;
-            case RELIEF -> target.rested();
+            case RELIEF -> target.returns().due() && !(target.returns().asksFirst() && onlyForLatency(target));
             case REBALANCE ->
                 target.rested() && (moves.begins() || !target.returns().asksFirst());
             case FIRST, FAILOVER, OPERATOR -> false;
         };
+    }
+
+    private boolean onlyForLatency(Target to) {
+        return situation
+                .probed(to.region())
+                .filter(from -> loses(from, Why.RELIEF))
+                .allMatch(from -> from.verdict().slowOnly());
     }
 
     private boolean complete(Target target) {

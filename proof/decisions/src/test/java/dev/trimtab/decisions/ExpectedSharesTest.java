@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.trimtab.decisions.cases.CaseText;
 import dev.trimtab.decisions.rules.Judge;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -593,6 +594,113 @@ class ExpectedSharesTest {
 
         assertThat(trace.shares()).allSatisfy(answer -> assertThat(answer.bp()).doesNotContainKey("s"));
         assertThat(trace.alarms().toString()).contains("held by origin-load");
+    }
+
+    /** The origin is above its limit before the fault, and the exchange adds no load. */
+    @ParameterizedTest
+    @CsvSource({"80, 15, 50, 10000", "95, 8, 50, 10000", "80, 15, 30, 10000", "80, 15, 70, 7142"})
+    void a_full_origin_does_not_stop_an_exchange_of_users_between_regions(int hits, int origin, int users, int share) {
+        var answers = Judge.run(CaseText.read("""
+                region default %d%%
+                region de %d%%
+                edge a weight=50 warm=%d%% cold=40%%
+                edge b weight=50 capacity=50%% warm=90%% cold=40%%
+                origin o capacity=%d%%
+                1m fail a 100%% de
+                end 2m
+                """.formatted(100 - users, users, hits, origin)))
+                .shares();
+
+        assertThat(answers)
+                .filteredOn(answer -> answer.region().equals("de"))
+                .last()
+                .satisfies(answer ->
+                        assertThat(answer.bp()).containsEntry("b", share).doesNotContainKey("o"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'', 4m35s, false", "static s, 4m35s, false", "'', 6m, true", "static s, 6m, true"})
+    void a_recovered_origin_waits_a_minute_for_edges_that_failed_with_it(String page, String edges, boolean used) {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50
+                origin o
+                %1$s
+                1m fail o 100%% *
+                1m fail a 100%% *
+                1m fail b 100%% *
+                4m fail o 0%% *
+                %2$s fail a 0%% *
+                %2$s fail b 0%% *
+                end 7m
+                """.formatted(page, edges)).keySet()).isSubsetOf(used ? Set.of("o") : Set.of("a", "b"));
+    }
+
+    @Test
+    void a_standby_with_errors_comes_after_a_healthy_one() {
+        assertThat(lastShares("""
+                edge a weight=100
+                edge s
+                edge t
+                1m fail s 12% *
+                20m fail a 100% *
+                seed 2
+                end 22m
+                """)).containsOnlyKeys("t");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"fail a 100% *", "drain d a * until 3h"})
+    void an_edge_whose_partial_fault_is_over_comes_before_the_origin(String event) {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50
+                origin o
+                1m fail b 12%% *
+                20m fail b 0%% *
+                23m %s
+                end 24m
+                """.formatted(event))).containsOnlyKeys("b");
+    }
+
+    @Test
+    void a_slow_edge_takes_the_users_of_an_overloaded_one() {
+        assertThat(lastShares("""
+                edge a weight=50 capacity=60%
+                edge b weight=50
+                origin o
+                1m slow b 170% *
+                2m demand 180%
+                end 10m
+                """)).isEqualTo(Map.of("a", 3_166, "b", 6_834));
+    }
+
+    @Test
+    void a_slow_minute_begins_no_return_that_needs_an_approval() {
+        assertThat(lastShares("""
+                settings default failback=manual
+                edge a weight=50
+                edge b weight=50
+                1m fail a 100% *
+                3m fail a 0% *
+                30m slow b 400% *
+                31m slow b 100% *
+                end 45m
+                """)).containsEntry("a", 1_000);
+    }
+
+    @Test
+    void a_freeze_of_returns_does_not_delay_a_partial_move() {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50
+                1m fail a 100% *
+                2m freeze f returns until 3h
+                3m fail a 0% *
+                5m fail b 15% *
+                seed 2
+                end 11m
+                """)).containsEntry("a", 1_000);
     }
 
     private static String alarms(String text) {
