@@ -384,7 +384,7 @@ final class ConfigSchema {
                             optional(
                                     "maxDivergence",
                                     TextFormats.duration("10s", "1h"),
-                                    PublishSpec.DEFAULT.divergenceMax().toSeconds() + "s",
+                                    PublishSpec.DEFAULT.maxDivergence().toSeconds() + "s",
                                     "how long the providers of a name may have different plans before an alert is raised"),
                             optional(
                                     "drift",

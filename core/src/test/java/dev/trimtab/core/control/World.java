@@ -333,7 +333,7 @@ public final class World {
     /** With these publish settings. */
     public void publish(int acceptedBy, PublishSpec.Drift drift) {
         PublishSpec usual = PublishSpec.DEFAULT;
-        PublishSpec publish = new PublishSpec(usual.testWriteEvery(), acceptedBy, usual.divergenceMax(), drift);
+        PublishSpec publish = new PublishSpec(usual.testWriteEvery(), acceptedBy, usual.maxDivergence(), drift);
         reload(Specs.from(spec).publish(publish));
     }
 

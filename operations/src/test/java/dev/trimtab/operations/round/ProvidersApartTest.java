@@ -36,7 +36,7 @@ class ProvidersApartTest {
     void providers_with_different_answers_raise_an_alarm_after_some_time() {
         other.condition(FakeDnsProvider.Condition.UNREACHABLE);
         world.fail(World.A, FailureClass.STATUS);
-        world.run(PublishSpec.DEFAULT.divergenceMax());
+        world.run(PublishSpec.DEFAULT.maxDivergence());
         assertThat(world.eventTypes()).doesNotContain(Event.Type.PROVIDERS_APART);
 
         world.run(Duration.ofSeconds(20));
