@@ -14,6 +14,7 @@ import dev.trimtab.core.spec.FailbackSpec;
 import dev.trimtab.core.spec.FailureClass;
 import dev.trimtab.core.spec.LimitsSpec;
 import dev.trimtab.core.spec.NameSpec;
+import dev.trimtab.core.spec.ProbeSpec;
 import dev.trimtab.core.spec.PublishSpec;
 import dev.trimtab.core.spec.QuorumSpec;
 import dev.trimtab.core.spec.ReturnWindow;
@@ -172,7 +173,25 @@ final class SpecReaderTest {
         String yaml = "publish: { acceptedBy: 2, maxDivergence: 45s, drift: report }\nnames:";
 
         assertThat(good(Example.small("names:", yaml)).spec().publish())
-                .isEqualTo(new PublishSpec(Duration.ofMinutes(5), 2, Duration.ofSeconds(45), PublishSpec.Drift.REPORT));
+                .extracting(
+                        PublishSpec::testWriteEvery,
+                        PublishSpec::acceptedBy,
+                        PublishSpec::maxDivergence,
+                        PublishSpec::drift)
+                .containsExactly(Duration.ofMinutes(5), 2, Duration.ofSeconds(45), PublishSpec.Drift.REPORT);
+    }
+
+    @Test
+    void short_constructors_have_the_defaults_of_the_schema() {
+        Spec spec = good(Example.small()).spec();
+        CdnSpec cdn = spec.cdns().firstEntry().getValue();
+        ProbeSpec probe = spec.probes().firstEntry().getValue();
+
+        assertThat(new CdnSpec(cdn.id(), cdn.kind(), cdn.maxShareBp(), cdn.regionCapsBp(), cdn.cache()))
+                .isEqualTo(cdn);
+        assertThat(new ProbeSpec(probe.id(), probe.kind(), probe.request(), probe.assertions()))
+                .isEqualTo(probe);
+        assertThat(PublishSpec.DEFAULT).isEqualTo(spec.publish());
     }
 
     @Test

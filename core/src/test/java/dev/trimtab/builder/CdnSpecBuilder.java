@@ -18,88 +18,53 @@ import java.util.TreeMap;
 
 /** Builds a {@link CdnSpec}; without further settings, one that can serve all users. */
 public final class CdnSpecBuilder {
-    private final CdnId id;
-    private final CdnKind kind;
-    private int maxShareBp = Shares.WHOLE;
-    private boolean standby;
-    private List<String> knownGaps = List.of();
-    private final SortedMap<RegionId, Integer> regionCapsBp = new TreeMap<>();
-    private Optional<CdnSpec.Cache> cache = Optional.empty();
-    private int warmBp;
-    private Optional<LocalDate> endsOn = Optional.empty();
-    private CdnSpec.Rates rates = CdnSpec.Rates.NONE;
-    private int headroomBp;
-    private Optional<CdnSpec.Bypass> bypass = Optional.empty();
-    private Duration sorryAfter = CdnSpec.SORRY_AFTER;
-    private CdnSpec.Signals signals = CdnSpec.Signals.NONE;
+    private CdnSpec cdn;
 
     CdnSpecBuilder(CdnId id, CdnKind kind) {
-        this.id = id;
-        this.kind = kind;
-        this.headroomBp = CdnSpec.headroomBp(kind);
+        this(new CdnSpec(id, kind, Shares.WHOLE, new TreeMap<>(), Optional.empty()));
     }
 
     CdnSpecBuilder(CdnSpec cdn) {
-        this(cdn.id(), cdn.kind());
-        maxShareBp = cdn.maxShareBp();
-        standby = cdn.standby();
-        knownGaps = cdn.knownGaps();
-        regionCapsBp.putAll(cdn.regionCapsBp());
-        cache = cdn.cache();
-        warmBp = cdn.warmBp();
-        endsOn = cdn.endsOn();
-        rates = cdn.rates();
-        headroomBp = cdn.headroomBp();
-        bypass = cdn.bypass();
-        sorryAfter = cdn.sorryAfter();
-        signals = cdn.signals();
+        this.cdn = cdn;
     }
 
     public CdnSpecBuilder maxShareBp(int bp) {
-        maxShareBp = bp;
-        return this;
+        return with("maxShareBp", bp);
     }
 
     /** A standby that keeps this share while it is healthy. */
     public CdnSpecBuilder standby(int warmShareBp) {
-        standby = true;
-        warmBp = warmShareBp;
-        return this;
+        return with("standby", true).with("warmBp", warmShareBp);
     }
 
     public CdnSpecBuilder knownGaps(String... gaps) {
-        knownGaps = List.of(gaps);
-        return this;
+        return with("knownGaps", List.of(gaps));
     }
 
     public CdnSpecBuilder regionCapBp(RegionId region, int bp) {
-        regionCapsBp.put(region, bp);
-        return this;
+        SortedMap<RegionId, Integer> caps = new TreeMap<>(cdn.regionCapsBp());
+        caps.put(region, bp);
+        return with("regionCapsBp", caps);
     }
 
     public CdnSpecBuilder hitRatios(double warm, double cold) {
-        cache = Optional.of(new CdnSpec.Cache(warm, cold));
-        return this;
+        return with("cache", Optional.of(new CdnSpec.Cache(warm, cold)));
     }
 
     public CdnSpecBuilder endsOn(LocalDate day) {
-        endsOn = Optional.of(day);
-        return this;
+        return with("endsOn", Optional.of(day));
     }
 
     public CdnSpecBuilder rates(CdnSpec.Rates perSecond) {
-        rates = perSecond;
-        return this;
+        return with("rates", perSecond);
     }
 
     public CdnSpecBuilder headroomBp(int bp) {
-        headroomBp = bp;
-        return this;
+        return with("headroomBp", bp);
     }
 
     public CdnSpecBuilder bypass(CdnSpec.Bypass conditions) {
-        bypass = Optional.of(conditions);
-        return this;
+        return with("bypass", Optional.of(conditions));
     }
 
     /** Signals with names such as {@code a-errorRatio}, at a server that does not exist. */
@@ -109,7 +74,7 @@ public final class CdnSpecBuilder {
             all.put(
                     measure,
                     new SignalSpec(
-                            id + "-" + measure.word(),
+                            cdn.id() + "-" + measure.word(),
                             "http://prometheus.invalid",
                             "up",
                             Optional.empty(),
@@ -123,25 +88,15 @@ public final class CdnSpecBuilder {
     }
 
     public CdnSpecBuilder signals(CdnSpec.Signals all) {
-        signals = all;
-        return this;
+        return with("signals", all);
     }
 
     public CdnSpec build() {
-        return new CdnSpec(
-                id,
-                kind,
-                maxShareBp,
-                standby,
-                knownGaps,
-                regionCapsBp,
-                cache,
-                warmBp,
-                endsOn,
-                rates,
-                headroomBp,
-                bypass,
-                sorryAfter,
-                signals);
+        return cdn;
+    }
+
+    private CdnSpecBuilder with(String component, Object value) {
+        cdn = Records.with(cdn, Map.of(component, value));
+        return this;
     }
 }

@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -141,38 +142,20 @@ public final class NameSpecBuilder {
     }
 
     public NameSpecBuilder failback(FailbackSpec.Mode mode) {
-        return failback(mode, Optional.empty(), failback.holdDown(), failback.holdDownMax(), failback.stepEvery());
+        return failback(Map.of("mode", mode, "window", Optional.empty()));
     }
 
     /** Users return only within this window. */
     public NameSpecBuilder failback(ReturnWindow window) {
-        return failback(
-                FailbackSpec.Mode.WINDOW,
-                Optional.of(window),
-                failback.holdDown(),
-                failback.holdDownMax(),
-                failback.stepEvery());
+        return failback(Map.of("mode", FailbackSpec.Mode.WINDOW, "window", Optional.of(window)));
     }
 
     public NameSpecBuilder failback(Duration holdDown, Duration holdDownMax, Duration stepEvery) {
-        return failback(failback.mode(), failback.window(), holdDown, holdDownMax, stepEvery);
+        return failback(Map.of("holdDown", holdDown, "holdDownMax", holdDownMax, "stepEvery", stepEvery));
     }
 
-    private NameSpecBuilder failback(
-            FailbackSpec.Mode mode,
-            Optional<ReturnWindow> window,
-            Duration holdDown,
-            Duration holdDownMax,
-            Duration stepEvery) {
-        failback = new FailbackSpec(
-                mode,
-                holdDown,
-                holdDownMax,
-                failback.doubleOnRelapse(),
-                failback.firstStepBp(),
-                failback.stepMaxBp(),
-                stepEvery,
-                window);
+    private NameSpecBuilder failback(Map<String, Object> changes) {
+        failback = Records.with(failback, changes);
         return this;
     }
 

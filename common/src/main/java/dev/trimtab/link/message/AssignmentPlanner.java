@@ -86,7 +86,7 @@ final class AssignmentPlanner {
      */
     private static ProbeSpec withoutPage(ProbeSpec probe) {
         ProbeKind kind = probe.request().scheme() == RequestSpec.Scheme.HTTPS ? ProbeKind.TLS : ProbeKind.TCP;
-        return new ProbeSpec(probe.id(), kind, probe.request(), List.of(), probe.families());
+        return probe.withoutAssertions(kind);
     }
 
     /** Probes that do not depend on the host run for one host only. */

@@ -3,6 +3,7 @@ package dev.trimtab.link.message;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimtab.builder.NameSpecBuilder;
+import dev.trimtab.builder.Records;
 import dev.trimtab.builder.SpecBuilder;
 import dev.trimtab.builder.Specs;
 import dev.trimtab.core.name.CdnId;
@@ -402,7 +403,8 @@ final class AssignmentPlannerTest {
             ProbeId id = new ProbeId(kind.word());
             TreeSet<AddressFamily> versions = new TreeSet<>(
                     kind == ProbeKind.CACHED_OBJECT ? Arrays.asList(AddressFamily.values()) : List.<AddressFamily>of());
-            spec.probe(new ProbeSpec(id, kind, Samples.plain().request(), List.of(), versions));
+            ProbeSpec probe = new ProbeSpec(id, kind, Samples.plain().request(), List.of());
+            spec.probe(Records.with(probe, Map.of("families", versions)));
             probes.add(id);
         }
         TargetSpec target = new TargetSpec(CDN, answer, new TreeMap<>(), probeAt, pinned);

@@ -27,4 +27,9 @@ public record ProbeSpec(
     public ProbeSpec(ProbeId id, ProbeKind kind, RequestSpec request, List<Assertion> assertions) {
         this(id, kind, request, assertions, new TreeSet<>());
     }
+
+    /** The same request as a probe of another kind, which accepts every response. */
+    public ProbeSpec withoutAssertions(ProbeKind otherKind) {
+        return new ProbeSpec(id, otherKind, request, List.of(), families);
+    }
 }

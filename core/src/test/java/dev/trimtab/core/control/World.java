@@ -2,6 +2,7 @@ package dev.trimtab.core.control;
 
 import dev.trimtab.builder.CdnSpecBuilder;
 import dev.trimtab.builder.NameSpecBuilder;
+import dev.trimtab.builder.Records;
 import dev.trimtab.builder.SpecBuilder;
 import dev.trimtab.builder.Specs;
 import dev.trimtab.core.event.Event;
@@ -332,8 +333,7 @@ public final class World {
 
     /** With these publish settings. */
     public void publish(int acceptedBy, PublishSpec.Drift drift) {
-        PublishSpec usual = PublishSpec.DEFAULT;
-        PublishSpec publish = new PublishSpec(usual.testWriteEvery(), acceptedBy, usual.maxDivergence(), drift);
+        PublishSpec publish = Records.with(PublishSpec.DEFAULT, Map.of("acceptedBy", acceptedBy, "drift", drift));
         reload(Specs.from(spec).publish(publish));
     }
 
