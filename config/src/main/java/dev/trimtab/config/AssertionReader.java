@@ -54,8 +54,8 @@ final class AssertionReader {
     }
 
     private Assertion create(Cursor at, String source, int bodyLimit) {
-        FailureClass broken = FailureClass.valueOf(ProbeReader.upper(at.word("class")));
-        Assertion.Severity severity = Assertion.Severity.valueOf(ProbeReader.upper(at.word("severity")));
+        FailureClass broken = FailureClass.valueOf(RecordReader.constantName(at.word("class")));
+        Assertion.Severity severity = Assertion.Severity.valueOf(RecordReader.constantName(at.word("severity")));
         return switch (source) {
             case "status" -> {
                 TreeSet<Integer> in = new TreeSet<>();
@@ -186,6 +186,6 @@ final class AssertionReader {
     private static Assertion.Phase phase(String metric) {
         return metric.equals("firstByte")
                 ? Assertion.Phase.FIRST_BYTE
-                : Assertion.Phase.valueOf(ProbeReader.upper(metric));
+                : Assertion.Phase.valueOf(RecordReader.constantName(metric));
     }
 }

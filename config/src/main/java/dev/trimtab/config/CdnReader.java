@@ -44,7 +44,7 @@ final class CdnReader {
         SortedMap<RegionId, Integer> regionCaps = regionCaps(capacity);
         Optional<CdnSpec.Cache> cache = at.get("cache").flatMap(this::cache);
         CdnSpec.Rates rates = rates(capacity);
-        Optional<CdnSpec.Bypass> bypass = at.get("bypass").flatMap(this::bypass);
+        Optional<CdnSpec.Bypass> bypass = at.get("bypass").map(this::bypass);
         CdnSpec.Signals signals = signalReader.of(at);
         boolean hasDemand = rates.demand().isPresent() || signals.has(Measure.DEMAND);
         Optional<LocalDate> endsOn = at.get("endsOn").flatMap(this::date);
@@ -87,23 +87,16 @@ final class CdnReader {
                             : "limits in requests a second have no effect while the total demand is unknown: set a number"
                                     + " or a signal in capacity.demand; until then only limits in percent apply");
         }
-        CdnId id = new CdnId(at.text("name").orElse(""));
-        List<String> gaps = at.texts("knownGaps");
-        return Optional.of(new CdnSpec(
-                id,
-                kind,
-                capacity.percent("maxShare"),
-                at.isTrue("standby"),
-                gaps,
-                regionCaps,
-                cache,
-                at.percent("warm"),
-                endsOn,
-                rates,
-                capacity.get("headroom").isPresent() ? capacity.percent("headroom") : CdnSpec.headroomBp(kind),
-                bypass,
-                at.duration("sorryAfter"),
-                signals));
+        return Optional.of(new RecordReader<>(CdnSpec.class, List.of(at, capacity))
+                .with("id", new CdnId(at.word("name")))
+                .with("regionCapsBp", regionCaps)
+                .with("cache", cache)
+                .with("endsOn", endsOn)
+                .with("rates", rates)
+                .with("headroomBp", capacity.has("headroom") ? capacity.percent("headroom") : CdnSpec.headroomBp(kind))
+                .with("bypass", bypass)
+                .with("signals", signals)
+                .read());
     }
 
     private SortedMap<RegionId, Integer> regionCaps(Cursor capacity) {
@@ -126,13 +119,15 @@ final class CdnReader {
         return caps;
     }
 
-    private Optional<CdnSpec.Bypass> bypass(Cursor at) {
+    private CdnSpec.Bypass bypass(Cursor at) {
         Optional<String> secret = at.get("credential").flatMap(named -> known.secretFile(root, named));
         Optional<String> approval = at.text("approval")
                 .filter("operator"::equals)
                 .map(operator -> "sending users directly to it needs an operator's approval: a pin");
-        return Optional.of(new CdnSpec.Bypass(
-                at.text("gate"), secret, at.duration("timeout"), at.text("veto").or(() -> approval)));
+        return at.as(CdnSpec.Bypass.class)
+                .with("secret", secret)
+                .with("veto", at.text("veto").or(() -> approval))
+                .read();
     }
 
     private CdnSpec.Rates rates(Cursor capacity) {

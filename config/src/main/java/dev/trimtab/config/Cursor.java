@@ -22,6 +22,11 @@ public record Cursor(String path, YamlNode node, SchemaNode shape) {
         this(path, node, new SchemaNode.AnyScalar());
     }
 
+    /** A section in which all keys have their defaults. */
+    static Cursor empty(Section shape) {
+        return new Cursor("", new YamlNode.Mapping(Map.of(), 0), shape);
+    }
+
     public int line() {
         return node.line();
     }
@@ -30,6 +35,14 @@ public record Cursor(String path, YamlNode node, SchemaNode shape) {
         return node instanceof YamlNode.Mapping mapping
                 ? Optional.ofNullable(mapping.entries().get(key)).map(entry -> inside(key, entry.value()))
                 : Optional.empty();
+    }
+
+    boolean has(String key) {
+        return node instanceof YamlNode.Mapping mapping && mapping.entries().get(key) != null;
+    }
+
+    <R extends Record> RecordReader<R> as(Class<R> record) {
+        return new RecordReader<>(record, List.of(this));
     }
 
     private Cursor inside(String key, YamlNode value) {
@@ -74,10 +87,10 @@ public record Cursor(String path, YamlNode node, SchemaNode shape) {
         return value(key, Optional::of);
     }
 
-    /** For a list whose default is written as {@code [a, b]}. */
+    /** A list. Its default counts if it is written as {@code [a, b]}. */
     List<String> words(String key) {
         List<String> given = texts(key);
-        return given.isEmpty()
+        return given.isEmpty() && otherwise(key).startsWith("[")
                 ? List.of(otherwise(key).replaceAll("[\\[\\]]", "").split(", ", -1))
                 : given;
     }
@@ -90,10 +103,13 @@ public record Cursor(String path, YamlNode node, SchemaNode shape) {
         };
     }
 
+    /** The definition of a key of this section. */
+    Optional<SchemaNode.KeyShape> key(String name) {
+        return type() instanceof Section section ? section.key(name) : Optional.empty();
+    }
+
     private String otherwise(String key) {
-        return type() instanceof Section section
-                ? section.key(key).map(SchemaNode.KeyShape::otherwise).orElse("")
-                : "";
+        return key(key).map(SchemaNode.KeyShape::otherwise).orElse("");
     }
 
     private <T> T value(String key, Function<String, Optional<T>> parser) {

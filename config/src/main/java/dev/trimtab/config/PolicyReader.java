@@ -13,7 +13,6 @@ import java.time.ZoneId;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
 
@@ -46,24 +45,25 @@ public final class PolicyReader {
 
     /** The policy of a name in a file that sets nothing: the defaults of the schema. */
     public static Policy builtIn() {
-        Cursor nothing = new Cursor("", new YamlNode.Mapping(Map.of(), 0), ConfigSchema.NAME);
+        Cursor nothing = Cursor.empty(ConfigSchema.NAME);
         return new PolicyReader(new SectionWithDefaults(List.of(nothing)), nothing, new Problems()).read();
     }
 
     Policy read() {
-        return new Policy(detect(), failback(), quorum(), limits(), automation(), ttl());
+        return layers.as(Policy.class)
+                .with("detect", detect())
+                .with("failback", failback())
+                .with("quorum", quorum())
+                .with("limits", limits())
+                .with("ttl", ttl())
+                .read();
     }
 
     private DetectSpec detect() {
         SectionWithDefaults detect = layers.in("detect");
-        return new DetectSpec(
-                detect.duration("interval"),
-                detect.duration("timeout"),
-                detect.number("fall"),
-                detect.number("rise"),
-                detect.duration("window"),
-                detect.number("budget"),
-                detect.given("replicas").orElse(DetectSpec.ALL));
+        return detect.as(DetectSpec.class)
+                .with("replicas", detect.given("replicas").orElse(DetectSpec.ALL))
+                .read();
     }
 
     private FailbackSpec failback() {
@@ -93,15 +93,12 @@ public final class PolicyReader {
             case "window" -> window.isPresent() ? FailbackSpec.Mode.WINDOW : FailbackSpec.Mode.MANUAL;
             default -> FailbackSpec.Mode.MANUAL;
         };
-        return new FailbackSpec(
-                read,
-                holdDown,
-                holdDownMax,
-                failback.word("relapse").equals("double"),
-                failback.percent("firstStep"),
-                failback.percent("stepMax"),
-                failback.duration("stepEvery"),
-                window);
+        return failback.as(FailbackSpec.class)
+                .with("mode", read)
+                .with("holdDownMax", holdDownMax)
+                .with("doubleOnRelapse", failback.word("relapse").equals("double"))
+                .with("window", window)
+                .read();
     }
 
     private Optional<ReturnWindow> window(SectionWithDefaults failback) {
@@ -159,12 +156,11 @@ public final class PolicyReader {
                             + "; the number of agreeing networks cannot exceed the number of reporting ones");
             reporting = networks;
         }
-        return new QuorumSpec(networks, reporting);
+        return quorum.as(QuorumSpec.class).with("reporting", reporting).read();
     }
 
     private LimitsSpec limits() {
         SectionWithDefaults limits = layers.in("limits");
-        int perChange = limits.percent("returnPerChange");
         int perHour = limits.number("changesPerHour");
         int reserved = limits.number("reservedForFailovers");
         if (limits.get("reservedForFailovers").isEmpty()) {
@@ -184,15 +180,9 @@ public final class PolicyReader {
                     "reserves all " + perHour
                             + " changes an hour for failovers, so users never return automatically; reserve fewer");
         }
-        return new LimitsSpec(perChange, perHour, reserved);
-    }
-
-    private Automation automation() {
-        return switch (layers.word("automation").toLowerCase(Locale.ROOT)) {
-            case "auto" -> Automation.AUTO;
-            case "recommend" -> Automation.RECOMMEND;
-            default -> Automation.OBSERVE;
-        };
+        return limits.as(LimitsSpec.class)
+                .with("reservedForFailovers", reserved)
+                .read();
     }
 
     private Duration ttl() {

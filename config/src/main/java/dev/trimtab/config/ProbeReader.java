@@ -14,9 +14,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.SortedSet;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -70,12 +68,13 @@ final class ProbeReader {
         }
         SortedSet<AddressFamily> families = new TreeSet<>();
         at.texts("families").forEach(word -> families.add(word.equals("ipv4") ? AddressFamily.V4 : AddressFamily.V6));
-        ProbeSpec probe = new ProbeSpec(
-                new ProbeId(name),
-                kind,
-                request(request, scheme, bodyLimit, at.texts("servers")),
-                assertions,
-                families);
+        ProbeSpec probe = at.as(ProbeSpec.class)
+                .with("id", new ProbeId(name))
+                .with("kind", kind)
+                .with("request", request(request, at.texts("servers")))
+                .with("assertions", assertions)
+                .with("families", families)
+                .read();
         warnIfIneffective(at, probe);
         return Optional.of(probe);
     }
@@ -166,33 +165,20 @@ final class ProbeReader {
                 .ifPresent(HostName::new);
     }
 
-    private static RequestSpec request(Cursor at, RequestSpec.Scheme scheme, int bodyLimit, List<String> servers) {
-        SortedMap<String, String> headers = new TreeMap<>();
-        at.entries("headers").forEach((name, value) -> value.text().ifPresent(text -> headers.put(name, text)));
-        SortedMap<String, String> secrets = new TreeMap<>();
-        at.entries("secretHeaders").forEach((name, value) -> value.text().ifPresent(file -> secrets.put(name, file)));
+    private static RequestSpec request(Cursor at, List<String> servers) {
         List<RequestSpec.Protocol> protocols = at.words("protocols").stream()
-                .map(word -> RequestSpec.Protocol.valueOf(upper(word)))
+                .map(word -> RequestSpec.Protocol.valueOf(RecordReader.constantName(word)))
                 .distinct()
                 .toList();
         List<String> trust = at.text("trust").map(List::of).orElseGet(() -> at.texts("trust"));
-        return new RequestSpec(
-                at.word("method"),
-                scheme,
-                at.text("path").orElse("/"),
-                at.word("host"),
-                protocols,
-                headers,
-                at.number("redirects"),
-                bodyLimit,
-                trust.equals(List.of(RequestSpec.PLATFORM)) ? List.of() : trust,
-                secrets,
-                at.get("port").flatMap(Cursor::whole).orElse(0),
-                servers,
-                RequestSpec.Connection.valueOf(upper(at.word("connection"))));
-    }
-
-    static String upper(String word) {
-        return word.toUpperCase(Locale.ROOT).replace('-', '_');
+        return at.as(RequestSpec.class)
+                .with("path", at.text("path").orElse("/"))
+                .with("protocols", protocols)
+                .with("redirectsMax", at.number("redirects"))
+                .with("bodyBytesMax", at.bytes("bodyLimit"))
+                .with("trust", trust.equals(List.of(RequestSpec.PLATFORM)) ? List.of() : trust)
+                .with("port", at.get("port").flatMap(Cursor::whole).orElse(0))
+                .with("servers", servers)
+                .read();
     }
 }

@@ -147,7 +147,10 @@ final class ReferenceReader {
                     "the values of users add up to " + Shares.percent(users) + "; expected at most 100 %");
         }
         shared(regions.values());
-        regions.putIfAbsent(RegionId.DEFAULT, new RegionSpec(RegionId.DEFAULT, List.of(), List.of(), List.of(), 0));
+        Cursor unset = Cursor.empty(ConfigSchema.REGION);
+        regions.computeIfAbsent(
+                RegionId.DEFAULT,
+                id -> unset.as(RegionSpec.class).with("id", id).read());
         return regions;
     }
 
@@ -214,8 +217,7 @@ final class ReferenceReader {
         if (problems.hasErrorsUnder(at.path())) {
             return Optional.empty();
         }
-        return Optional.of(new RegionSpec(
-                id, at.texts("continents"), at.texts("countries"), at.texts("networks"), at.percent("users")));
+        return Optional.of(at.as(RegionSpec.class).with("id", id).read());
     }
 
     /** Reports values with a valid syntax that do not exist. The schema check reports invalid syntax. */
@@ -260,11 +262,11 @@ final class ReferenceReader {
         if (problems.hasErrorsUnder(at.path())) {
             return Optional.empty();
         }
-        return Optional.of(new VantageSpec(
-                new VantageId(at.text("name").orElse("")),
-                new RegionId(at.text("region").orElse("")),
-                Network.of(at.text("network").orElse("")),
-                at.text("publicKey")));
+        return Optional.of(at.as(VantageSpec.class)
+                .with("id", new VantageId(at.word("name")))
+                .with("region", new RegionId(at.word("region")))
+                .with("network", Network.of(at.word("network")))
+                .read());
     }
 
     private void key(Cursor at) {

@@ -19,7 +19,7 @@ record SectionWithDefaults(List<Cursor> layers) {
     }
 
     Optional<Cursor> get(String key) {
-        return layers.stream().flatMap(layer -> layer.get(key).stream()).findFirst();
+        return with(key).get(key);
     }
 
     /** A number without a fixed default. */
@@ -28,10 +28,12 @@ record SectionWithDefaults(List<Cursor> layers) {
     }
 
     private Cursor with(String key) {
-        return layers.stream()
-                .filter(layer -> layer.get(key).isPresent())
-                .findFirst()
-                .orElse(layers.getFirst());
+        for (Cursor layer : layers) {
+            if (layer.has(key)) {
+                return layer;
+            }
+        }
+        return layers.getFirst();
     }
 
     String word(String key) {
@@ -46,8 +48,7 @@ record SectionWithDefaults(List<Cursor> layers) {
         return with(key).duration(key);
     }
 
-    /** In basis points. */
-    int percent(String key) {
-        return with(key).percent(key);
+    <R extends Record> RecordReader<R> as(Class<R> record) {
+        return new RecordReader<>(record, layers);
     }
 }

@@ -80,16 +80,11 @@ final class SignalReader {
     }
 
     private SignalSpec signal(String name, Cursor at) {
-        SignalSpec signal = new SignalSpec(
-                name,
-                at.text("prometheus").orElse(""),
-                at.text("query").orElse(""),
-                at.get("credential").flatMap(named -> known.secretFile(root, named)),
-                at.text("user"),
-                at.text("ca"),
-                at.duration("every"),
-                at.duration("timeout"),
-                at.duration("maxAge"));
+        SignalSpec signal = at.as(SignalSpec.class)
+                .with("name", name)
+                .with("server", at.word("prometheus"))
+                .with("secret", at.get("credential").flatMap(named -> known.secretFile(root, named)))
+                .read();
         if (signal.user().isPresent() && at.get("credential").isEmpty()) {
             problems.error(at.path() + ".user", at.line(), "needs a password: set credential");
         }

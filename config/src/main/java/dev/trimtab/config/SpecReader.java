@@ -141,7 +141,7 @@ public final class SpecReader {
                 probes,
                 names,
                 new SafetyRuleReader(root, known, cdns, names.values(), problems).rules(),
-                publish(root),
+                root.section("publish").as(PublishSpec.class).read(),
                 DrillReader.read(root, known, names, problems));
     }
 
@@ -177,15 +177,6 @@ public final class SpecReader {
         } catch (URISyntaxException none) {
             return Optional.empty();
         }
-    }
-
-    private PublishSpec publish(Cursor root) {
-        Cursor publish = root.section("publish");
-        return new PublishSpec(
-                publish.duration("testWriteEvery"),
-                publish.number("acceptedBy"),
-                publish.duration("maxDivergence"),
-                publish.word("drift").equals("report") ? PublishSpec.Drift.REPORT : PublishSpec.Drift.CORRECT);
     }
 
     /**
