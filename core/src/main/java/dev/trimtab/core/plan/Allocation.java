@@ -66,7 +66,7 @@ final class Allocation {
     private final SortedMap<RegionId, SortedMap<CdnId, Integer>> shares = new TreeMap<>();
     /** The limits that have stopped the users of the last move. */
     private final List<CapacityLimits.Limit> full = new ArrayList<>();
-    /** The shares before others made room; empty for other moves. */
+    /** While others make room, the shares before that: an origin may have its load of then. Otherwise empty. */
     private Map<RegionId, SortedMap<CdnId, Integer>> beforeRoom = Map.of();
 
     Allocation(Situation situation, CapacityLimits limits, Plan start) {
@@ -176,7 +176,7 @@ final class Allocation {
             List<Users> leaving = movable.stream()
                     .map(users -> users.left((int) Math.ceil(users.bp() * part - 1e-9)))
                     .toList();
-            // Others may need the places of those who wait. That fits only if enough of these can leave afterwards.
+            // Two attempts: in the second, others may also take the places of those who wait.
             for (List<Users> uncounted : List.of(List.<Users>of(), waiting)) {
                 Allocation more = with(use);
                 more.beforeRoom = shares;

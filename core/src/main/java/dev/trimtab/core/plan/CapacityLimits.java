@@ -321,12 +321,11 @@ public final class CapacityLimits {
     /** Which part of the limits a change may use. */
     enum Use {
         NORMAL,
+        /** While the demand is measured, only up to slightly below a limit. A rebalancing would take away what is above. */
+        WITH_RESERVE,
         /** Cache misses do not count: for a change that cannot be divided, and for the end of a longer way. */
         DIRECT,
-        /**
-         * As {@code DIRECT}, but while the demand is measured only up to slightly below a limit, so that a rising demand does
-         * not cause a write every minute.
-         */
+        /** Both {@code DIRECT} and {@code WITH_RESERVE}, so that a rising demand does not cause a write every minute. */
         LASTING,
         /** With the headroom of the origin: for the first percent of a move, which warms the cache. */
         HEADROOM
@@ -342,7 +341,7 @@ public final class CapacityLimits {
     }
 
     /**
-     * The same for one half of a change.
+     * How much of one half of a change the limits allow.
      *
      * @param start the shares before both halves: an origin may get back the load that it had then
      */
@@ -352,13 +351,14 @@ public final class CapacityLimits {
             Use use,
             Map<RegionId, SortedMap<CdnId, Integer>> start) {
         boolean direct = use == Use.DIRECT || use == Use.LASTING;
+        boolean reserve = demandMoves && (use == Use.LASTING || use == Use.WITH_RESERVE);
         double furthest = 1;
         Optional<Limit> by = Optional.empty();
         for (Limit limit : limits) {
             double before = direct ? limit.direct(from) : limit.load(from);
             double after = direct ? limit.direct(to) : limit.load(to);
             double hard = use == Use.HEADROOM && limit.origin() ? withHeadroom(limit) : limit.limitBp();
-            double most = use == Use.LASTING && demandMoves ? hard * GIVEN_UP_TO : hard;
+            double most = reserve ? hard * GIVEN_UP_TO : hard;
             if (limit.origin() && !direct) {
                 most = Math.max(most, limit.load(start));
             }

@@ -61,6 +61,17 @@ final class GoalMoves {
         return goal;
     }
 
+    /**
+     * Whether the reserve below the limits stays free on the way to a goal. Otherwise users of other regions would have to free it,
+     * write after write. It is used only where even the shares without faults need it.
+     */
+    private boolean keepsReserve(GoalShares towards) {
+        return limits.exceeded(towards.plan()).isEmpty()
+                || limits.exceeded(
+                                GoalShares.repaired(situation, towards.plan()).plan())
+                        .isEmpty();
+    }
+
     // ---- weights and limits
 
     Optional<Proposal> rebalanced(Refused refused) {
@@ -80,9 +91,7 @@ final class GoalMoves {
                 : goal();
         Plan byWeight = reachable.from(same, Shares.WHOLE, most, from -> from.usable() && !awaitsReturn(from));
         double part = part(same, byWeight, situation.use());
-        if (limits.exceeded(reachable.plan()).isEmpty()) {
-            // The reserve below a limit stays free. Otherwise users of other regions would have to free it, write after
-            // write.
+        if (keepsReserve(reachable)) {
             part = Math.min(part, part(same, byWeight, CapacityLimits.Use.LASTING));
         }
         Plan weighted = same.toward(byWeight, part);
@@ -418,10 +427,7 @@ final class GoalMoves {
         ToIntFunction<Target> step = to -> growing.contains(to) ? step(to) : refused.refuses(to) ? 0 : mayGain(to);
         Plan next = goal().from(base, allowed, step, Target::usable);
         int most = base.moved(next);
-        CapacityLimits.Fit fit = limits.fit(
-                base,
-                next,
-                most <= CapacityLimits.TRICKLE_BP ? CapacityLimits.Use.HEADROOM : CapacityLimits.Use.NORMAL);
+        CapacityLimits.Fit fit = fitOfStep(base, next);
         // A capacity does not make a step small.
         boolean small = fit.part() < 1 && (situation.oneAnswer() || most * fit.part() < Math.min(MORE_BP, allowed));
         Optional<CapacityLimits.Limit> full = (begins ? full(base, growing) : Optional.<CapacityLimits.Limit>empty())
@@ -441,6 +447,15 @@ final class GoalMoves {
                 to -> to + " returns in steps, this step to " + Shares.percent(to.shareIn(plan)) + " of "
                         + Shares.percent(fullBp(to)) + asks);
         return Proposal.of(situation, Why.RETURN, base, plan, begins);
+    }
+
+    private CapacityLimits.Fit fitOfStep(Plan base, Plan next) {
+        if (base.moved(next) <= CapacityLimits.TRICKLE_BP) {
+            return limits.fit(base, next, CapacityLimits.Use.HEADROOM);
+        }
+        CapacityLimits.Fit now = limits.fit(base, next, CapacityLimits.Use.NORMAL);
+        CapacityLimits.Fit lasting = limits.fit(base, next, CapacityLimits.Use.LASTING);
+        return lasting.part() < now.part() && keepsReserve(goal()) ? lasting : now;
     }
 
     /** The targets that may take users back now. */

@@ -343,7 +343,8 @@ public final class Planner {
         }
         Plan base = towardsGoal.withoutRemoved(refused);
         CapacityLimits room = limits.and(refused.shortening());
-        Allocation allocation = new Allocation(situation, room, base);
+        Allocation allocation = new Allocation(situation, room, base)
+                .with(why == Why.RELIEF && !situation.oneAnswer() ? CapacityLimits.Use.WITH_RESERVE : situation.use());
         // A drain moves users of other regions only where automation may.
         boolean automatic = situation.name().automation() == Automation.AUTO
                 && !situation.frozen(Intervention.Freeze.Scope.EVERYTHING);
@@ -366,15 +367,8 @@ public final class Planner {
             }
         }
         if (why == Why.RELIEF) {
-            leaving.stream().filter(users -> !left.contains(users)).forEach(users -> {
-                Target from = situation.target(users.region(), users.from().orElseThrow());
-                note(
-                        users.region(),
-                        from + " gives up " + Shares.percent(users.bp()) + ": "
-                                + (from.ending()
-                                        ? from.endOfContract()
-                                        : from.verdict().reason()));
-            });
+            leaving.forEach(users ->
+                    noteRelief(situation.target(users.region(), users.from().orElseThrow()), allocation.plan()));
         }
         situation.regions().stream()
                 .filter(region ->
@@ -392,7 +386,7 @@ public final class Planner {
             boolean waits = tooSmall(why, situation.target(region, from), moved);
             note(
                     region,
-                    from + " keeps " + Shares.percent(waits ? base.in(region).of(from) : users.bp())
+                    from + " keeps " + Shares.percent((waits ? base.in(region) : allocation.shares(region)).of(from))
                             + ": no other target has capacity for it ("
                             + allocation.fullIn(region) + ")"
                             + (waits && moved > 0 ? ", and a small part waits for a later DNS change" : ""));
@@ -404,6 +398,18 @@ public final class Planner {
                 ? forApproval(base, allocation.plan(), leaving, left)
                 : allocation.plan();
         return Proposal.of(situation, why, base, plan, false).map(moves -> moves.withEarly(early));
+    }
+
+    private void noteRelief(Target from, Plan plan) {
+        int lost = from.heldBp() - from.shareIn(plan);
+        if (lost > 0) {
+            note(
+                    from.region(),
+                    from + " gives up " + Shares.percent(lost) + ": "
+                            + (from.ending()
+                                    ? from.endOfContract()
+                                    : from.verdict().reason()));
+        }
     }
 
     /**
