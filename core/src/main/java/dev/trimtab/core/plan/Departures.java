@@ -104,7 +104,7 @@ final class Departures {
 
     private Optional<Departure> fromSorryPage(Target page) {
         List<List<CdnId>> to = ranked(
-                other -> mostlyWorks(other) && awaitsEdges(other).isEmpty(),
+                other -> mostlyWorks(other) && edgesAwaitedUntil(other).isEmpty(),
                 other -> other.in() || (other.healthy() && other.rested()));
         return leave(
                 page,
@@ -112,7 +112,7 @@ final class Departures {
                 to,
                 () -> targets()
                         .filter(Departures::mostlyWorks)
-                        .flatMap(origin -> awaitsEdges(origin)
+                        .flatMap(origin -> edgesAwaitedUntil(origin)
                                 .map(until -> page + " keeps " + Shares.percent(page.heldBp()) + " until "
                                         + until.truncatedTo(ChronoUnit.SECONDS)
                                         + ": " + origin + " works again, and an edge may follow")
@@ -124,10 +124,12 @@ final class Departures {
      * Until when an origin that has just recovered gets no users of a sorry page, because an edge is about to recover, too. From the
      * origin, they would return to it only in steps.
      */
-    private Optional<Instant> awaitsEdges(Target origin) {
+    private Optional<Instant> edgesAwaitedUntil(Target origin) {
+        if (origin.edge() || origin.weight() > 0) {
+            return Optional.empty();
+        }
         return targets()
-                .filter(edge ->
-                        !origin.edge() && origin.weight() == 0 && edge.edge() && !edge.drained() && !mostlyWorks(edge))
+                .filter(edge -> edge.edge() && !edge.drained() && !mostlyWorks(edge))
                 .flatMap(edge -> {
                     ProbeCounts last = edge.verdict().evidence().last();
                     return last.probes() > 0 && last.ratio() <= HALF
@@ -157,9 +159,7 @@ final class Departures {
     /** The sorry pages that are due and, if there are any, the targets for which users would leave them at once. */
     private Predicate<Target> sorryPageOrBetter(Verdict failing) {
         boolean due = targets().anyMatch(page -> sorryPageDue(page, failing)) && !awaitsProof();
-        return to -> due
-                && (sorryPageDue(to, failing)
-                        || (mostlyWorks(to) && awaitsEdges(to).isEmpty()));
+        return to -> due && (sorryPageDue(to, failing) || mostlyWorks(to));
     }
 
     /** Whether a target serves users better than a sorry page. */
@@ -421,14 +421,18 @@ final class Departures {
         }
         boolean approved =
                 recovered == Recovered.IF_APPROVED || situation.failback().mode() != FailbackSpec.Mode.MANUAL;
-        return ranked(to -> !to.cdn().equals(full)
-                && !to.sorryPage()
-                && (to.healthy() || (to.in() && to.edge() && to.returns().withoutErrors()))
-                && situation.reached(mayReturnFrom(to))
-                && (to.in()
-                        || (recovered == Recovered.ANY
-                                ? betterThanFailing(to)
-                                : approved && to.returns().open() && (to.rested() || worksAgain(to)))));
+        Predicate<Target> works =
+                to -> to.healthy() || (to.in() && to.edge() && to.returns().withoutErrors());
+        Predicate<Target> mayComeBack = recovered == Recovered.ANY
+                ? this::betterThanFailing
+                : to -> approved && to.returns().open() && (to.rested() || worksAgain(to));
+        return ranked(
+                to -> !to.cdn().equals(full)
+                        && !to.sorryPage()
+                        && works.test(to)
+                        && situation.reached(mayReturnFrom(to))
+                        && (to.in() || mayComeBack.test(to)),
+                to -> to.healthy() && (to.in() || to.returning()));
     }
 
     /** Whether users of the failing targets could go there directly. They must not reach it through a full target without proof. */
@@ -501,7 +505,10 @@ final class Departures {
     private int movedBp(Target from) {
         int back = from.state() instanceof TargetState.Eased
                 ? targets()
-                        .filter(to -> to.returning() && alternative(from, to))
+                        .filter(to -> (to.returning()
+                                        || (to.state() instanceof TargetState.Out
+                                                && to.returns().asksFirst()))
+                                && alternative(from, to))
                         .mapToInt(Target::heldBp)
                         .sum()
                 : 0;
@@ -545,11 +552,11 @@ final class Departures {
         /** Only these share users by their weights. */
         IN_USE,
         STANDBY,
+        STANDBY_WITH_ERRORS,
         /** A healthy edge that users have not returned to yet. */
         RECOVERED,
-        /** An edge that users have left, and that is DEGRADED without present errors of its own. */
+        /** An edge that is DEGRADED without proven errors of its own, such as a slow one. */
         WITHOUT_ERRORS,
-        STANDBY_WITH_ERRORS,
         ORIGIN,
         /** An edge that users have left and that is not healthy, or one that ends or is drained. */
         DOUBTFUL,

@@ -149,7 +149,7 @@ final class ReturnConditions {
     }
 
     /** Whether no hold-down keeps users away: it is over, or ends early because the others are worse. */
-    boolean due() {
+    boolean pastHoldDown() {
         return target.rested() || over(target.state());
     }
 
@@ -194,7 +194,7 @@ final class ReturnConditions {
         Duration holdDown = target.standing().relapses().holdDown(failback, situation.now());
         boolean justReduced = target.state() instanceof TargetState.Eased eased
                 && !situation.reached(eased.steppedAt().plus(holdDown));
-        return due()
+        return pastHoldDown()
                 || ((onlySlow() || !justReduced)
                         && situation.reached(verdict.sameUseSince().plus(holdDown))
                         && TargetComparison.likelyGain(from.verdict(), verdict));

@@ -239,7 +239,7 @@ public final class TargetComparison {
         return chanceOfPassedRun(evidence) < JUST_ENDED;
     }
 
-    /** The same, and so certainly that the target may get users. */
+    /** Whether so many probes in a row have passed since a fault that the target may get users. */
     static boolean faultOver(Verdict target) {
         return chanceOfPassedRun(target.evidence()) < OVER;
     }

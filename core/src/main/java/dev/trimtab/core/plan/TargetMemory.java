@@ -158,7 +158,10 @@ public final class TargetMemory {
         Planner.Proposal moves = accepted.orElseThrow();
         return switch (moves.why()) {
             case RETURN -> true;
-            case RELIEF -> target.returns().due() && !(target.returns().asksFirst() && onlyForLatency(target));
+            case RELIEF ->
+                target.returns().asksFirst()
+                        ? target.rested() && !onlyForLatency(target)
+                        : target.returns().pastHoldDown();
             case REBALANCE ->
                 target.rested() && (moves.begins() || !target.returns().asksFirst());
             case FIRST, FAILOVER, OPERATOR -> false;

@@ -676,20 +676,6 @@ class ExpectedSharesTest {
     }
 
     @Test
-    void a_slow_minute_begins_no_return_that_needs_an_approval() {
-        assertThat(lastShares("""
-                settings default failback=manual
-                edge a weight=50
-                edge b weight=50
-                1m fail a 100% *
-                3m fail a 0% *
-                30m slow b 400% *
-                31m slow b 100% *
-                end 45m
-                """)).containsEntry("a", 1_000);
-    }
-
-    @Test
     void a_freeze_of_returns_does_not_delay_a_partial_move() {
         assertThat(lastShares("""
                 edge a weight=50
@@ -701,6 +687,68 @@ class ExpectedSharesTest {
                 seed 2
                 end 11m
                 """)).containsEntry("a", 1_000);
+    }
+
+    @Test
+    void a_healthy_standby_takes_the_users_of_an_overloaded_edge_before_a_slow_one() {
+        assertThat(lastShares("""
+                edge a weight=50 capacity=60%
+                edge b weight=50
+                edge c
+                1m slow b 170% *
+                2m demand 180%
+                end 5m
+                """)).isEqualTo(Map.of("a", 3_166, "b", 5_000, "c", 1_834));
+    }
+
+    @Test
+    void a_partial_move_does_not_push_users_through_a_full_edge_to_the_origin() {
+        assertThat(lastShares("""
+                edge a weight=50 capacity=60%
+                edge b weight=50
+                origin o
+                1m slow b 500% *
+                2m demand 150%
+                end 15m
+                """)).isEqualTo(Map.of("a", 3_800, "b", 4_000, "o", 2_200));
+    }
+
+    @Test
+    void a_hold_down_and_a_return_at_full_edges_need_no_rebalancing() {
+        assertThat(Judge.run(CaseText.read("""
+                region default 60%
+                region de 40%
+                edge a weight=50 capacity=70%
+                edge b weight=50 capacity=60%
+                origin o capacity=10%
+                1m fail a 100% de
+                3m demand 120%
+                5m fail a 0% de
+                end 45m
+                """)).why())
+                .filteredOn(why -> why.t() > 600 && why.text().startsWith("WRITE"))
+                .hasSize(4)
+                .allSatisfy(why -> assertThat(why.text()).startsWith("WRITE RETURN"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "7m fail b 15% *, 12m fail b 0% *, 1000",
+        "30m slow b 400% *, 31m slow b 100% *, 1000",
+        "30m slow b 400% *, '', 7500"
+    })
+    void with_manual_failback_users_leave_only_while_a_slow_or_early_fault_lasts(String begin, String end, int share) {
+        assertThat(lastShares("""
+                settings default failback=manual
+                edge a weight=50
+                edge b weight=50
+                1m fail a 100%% *
+                3m fail a 0%% *
+                %s
+                %s
+                seed 2
+                end 45m
+                """.formatted(begin, end))).containsEntry("a", share);
     }
 
     private static String alarms(String text) {
