@@ -321,7 +321,7 @@ public final class CapacityLimits {
     /** Which part of the limits a change may use. */
     enum Use {
         NORMAL,
-        /** While the demand is measured, only up to slightly below a limit. A rebalancing would take away what is above. */
+        /** While the demand is measured, only up to slightly below a limit. */
         WITH_RESERVE,
         /** Cache misses do not count: for a change that cannot be divided, and for the end of a longer way. */
         DIRECT,

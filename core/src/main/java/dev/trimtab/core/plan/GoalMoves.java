@@ -212,21 +212,28 @@ final class GoalMoves {
         return best;
     }
 
-    /** In every region, full targets give up their excess and this percentage of their users. */
+    /**
+     * In every region, full targets give up their excess and this percentage of their users. Freeing a reserve is not worth
+     * another one's reserve, or users on an origin.
+     */
     private Plan relieved(Refused full, Plan plan, Recovered recovered, int more) {
         TreeMap<TargetStates.Key, Allocation.Users> leaving = new TreeMap<>();
         for (CapacityLimits.Limit limit : limits.exceeded(plan)) {
             double part = Math.min(1, limits.excess(limit, plan) + more / 100.0);
             for (RegionId region : limit.regions()) {
+                List<List<CdnId>> to = Allocation.without(
+                        elsewhere(full, region, limit, recovered),
+                        cdn -> limit.allows(plan)
+                                && !situation.target(region, cdn).edge());
                 int users = (int) Math.ceil(plan.in(region).of(limit.cdn()) * part);
                 leaving.merge(
                         new TargetStates.Key(region, limit.cdn()),
-                        new Allocation.Users(
-                                region, Optional.of(limit.cdn()), users, elsewhere(full, region, limit, recovered)),
+                        new Allocation.Users(region, Optional.of(limit.cdn()), users, to),
                         (one, other) -> one.bp() > other.bp() ? one : other);
             }
         }
-        Allocation allocation = new Allocation(situation, limits, plan);
+        Allocation allocation = new Allocation(situation, limits, plan)
+                .with(limits.allow(plan) ? CapacityLimits.Use.WITH_RESERVE : situation.use());
         allocation.move(List.copyOf(leaving.values()));
         return allocation.plan();
     }
@@ -410,24 +417,27 @@ final class GoalMoves {
         if (growing.isEmpty()) {
             return Optional.empty();
         }
-        // A full CDN gives up users in one region before it gets others back in the next that shares its capacity.
-        for (CapacityLimits.Limit limit : limits.exceeded(situation.published())) {
-            List<Target> held = growing.stream()
-                    .filter(to ->
-                            to.cdn().equals(limit.cdn()) && limit.regions().contains(to.region()))
-                    .toList();
-            if (!held.isEmpty()) {
-                return withoutFull(refused, limit, held);
-            }
-        }
         boolean begins = !growing.stream().allMatch(Target::returning);
         Plan base = withoutRemoved(refused);
         int allowed =
                 situation.oneAnswer() ? Shares.WHOLE : situation.name().limits().returnPerChangeBp();
-        ToIntFunction<Target> step = to -> growing.contains(to) ? step(to) : refused.refuses(to) ? 0 : mayGain(to);
-        Plan next = goal().from(base, allowed, step, Target::usable);
+        Plan next = nextStep(base, allowed, growing, refused);
+        // A CDN in its reserve gets users back only if others leave it, or if the goal needs the reserve.
+        for (CapacityLimits.Limit limit : limits.exceeded(base)) {
+            List<Target> held = growing.stream()
+                    .filter(to ->
+                            to.cdn().equals(limit.cdn()) && limit.regions().contains(to.region()))
+                    .toList();
+            double tolerated = Math.max(limit.load(base), limit.load(goal().plan())) + ROUNDING_BP;
+            if (!held.isEmpty() && (!limit.allows(base) || limit.load(next) > tolerated)) {
+                return withoutFull(refused, limit, held);
+            }
+        }
         int most = base.moved(next);
-        CapacityLimits.Fit fit = fitOfStep(base, next);
+        CapacityLimits.Fit fit = limits.fit(
+                base,
+                next,
+                most <= CapacityLimits.TRICKLE_BP ? CapacityLimits.Use.HEADROOM : CapacityLimits.Use.NORMAL);
         // A capacity does not make a step small.
         boolean small = fit.part() < 1 && (situation.oneAnswer() || most * fit.part() < Math.min(MORE_BP, allowed));
         Optional<CapacityLimits.Limit> full = (begins ? full(base, growing) : Optional.<CapacityLimits.Limit>empty())
@@ -449,13 +459,32 @@ final class GoalMoves {
         return Proposal.of(situation, Why.RETURN, base, plan, begins);
     }
 
-    private CapacityLimits.Fit fitOfStep(Plan base, Plan next) {
-        if (base.moved(next) <= CapacityLimits.TRICKLE_BP) {
-            return limits.fit(base, next, CapacityLimits.Use.HEADROOM);
+    /**
+     * Each region takes a whole step. If that would fill a CDN, all regions go the same part of their way instead: such an exchange
+     * fits wherever its start and its end do.
+     */
+    private Plan nextStep(Plan base, int allowed, List<Target> growing, Refused refused) {
+        ToIntFunction<Target> others = to -> refused.refuses(to) ? 0 : mayGain(to);
+        Plan each = goal().from(
+                        base, allowed, to -> growing.contains(to) ? step(to) : others.applyAsInt(to), Target::usable);
+        if (situation.oneAnswer() || part(base, each, CapacityLimits.Use.LASTING) == 1) {
+            return each;
         }
-        CapacityLimits.Fit now = limits.fit(base, next, CapacityLimits.Use.NORMAL);
-        CapacityLimits.Fit lasting = limits.fit(base, next, CapacityLimits.Use.LASTING);
-        return lasting.part() < now.part() && keepsReserve(goal()) ? lasting : now;
+        Plan end = goal().from(
+                        base,
+                        Shares.WHOLE,
+                        to -> growing.contains(to) ? fullBp(to) : others.applyAsInt(to),
+                        Target::usable);
+        if (!end.sameSharesAs(goal().plan())) {
+            return each;
+        }
+        double part = Math.min(1, (double) allowed / base.moved(end));
+        for (Target to : growing) {
+            part = Math.min(part, (double) (step(to) - to.heldBp()) / (fullBp(to) - to.heldBp()));
+        }
+        Plan even = base.toward(end, part);
+        // Rounding must not make the step larger than the safety rules allow.
+        return base.moved(even) <= allowed ? even : base.toward(end, part * allowed / (allowed + ROUNDING_BP));
     }
 
     /** The targets that may take users back now. */

@@ -343,8 +343,7 @@ public final class Planner {
         }
         Plan base = towardsGoal.withoutRemoved(refused);
         CapacityLimits room = limits.and(refused.shortening());
-        Allocation allocation = new Allocation(situation, room, base)
-                .with(why == Why.RELIEF && !situation.oneAnswer() ? CapacityLimits.Use.WITH_RESERVE : situation.use());
+        Allocation allocation = new Allocation(situation, room, base);
         // A drain moves users of other regions only where automation may.
         boolean automatic = situation.name().automation() == Automation.AUTO
                 && !situation.frozen(Intervention.Freeze.Scope.EVERYTHING);
@@ -402,7 +401,7 @@ public final class Planner {
 
     private void noteRelief(Target from, Plan plan) {
         int lost = from.heldBp() - from.shareIn(plan);
-        if (lost > 0) {
+        if (lost >= Math.min(MOVE_MIN_BP, from.heldBp())) {
             note(
                     from.region(),
                     from + " gives up " + Shares.percent(lost) + ": "

@@ -710,7 +710,7 @@ class ExpectedSharesTest {
                 1m slow b 500% *
                 2m demand 150%
                 end 15m
-                """)).isEqualTo(Map.of("a", 3_800, "b", 4_000, "o", 2_200));
+                """)).isEqualTo(Map.of("a", 4_000, "b", 3_800, "o", 2_200));
     }
 
     @Test
@@ -749,6 +749,40 @@ class ExpectedSharesTest {
                 seed 2
                 end 45m
                 """.formatted(begin, end))).containsEntry("a", share);
+    }
+
+    /** With these demands, the configured shares stay below the reserves, reach them, or need them. */
+    @ParameterizedTest
+    @ValueSource(ints = {112, 114, 117})
+    void regions_of_different_sizes_return_between_two_full_edges(int demand) {
+        var trace = Judge.run(CaseText.read("""
+                region default 60%%
+                region de 40%%
+                edge a weight=50 capacity=60%%
+                edge b weight=50 capacity=60%%
+                1m fail a 100%% de
+                5m fail a 0%% de
+                10m demand %d%%
+                end 55m
+                """.formatted(demand)));
+
+        assertThat(trace.shares().reversed().subList(0, 2))
+                .allSatisfy(answer -> assertThat(answer.bp()).isEqualTo(Map.of("a", 5_000, "b", 5_000)));
+        assertThat(trace.why())
+                .filteredOn(why -> why.t() > 900 && why.text().startsWith("WRITE"))
+                .hasSize(6);
+    }
+
+    @Test
+    void a_partial_move_may_use_the_reserve_of_the_origin_for_cache_misses() {
+        assertThat(lastShares("""
+                edge a weight=50 warm=90% cold=50%
+                edge b weight=50 warm=89% cold=50%
+                origin o capacity=14%
+                1m demand 114%
+                2m fail a 12% *
+                end 15m
+                """)).containsEntry("a", 2_500);
     }
 
     private static String alarms(String text) {
