@@ -59,7 +59,7 @@ final class BrokenRequests {
             boolean down = part.state() == Verdict.State.UNHEALTHY;
             rest.add(better || down ? part : whole);
             betterTarget |= better;
-            usersWait |= (down || !whole.probed()) && hasUsers.test(whole.cdn());
+            usersWait |= ((down && stillFails(part)) || !whole.probed()) && hasUsers.test(whole.cdn());
         }
         return usersWait && betterTarget ? rest : evaluations;
     }
@@ -79,6 +79,11 @@ final class BrokenRequests {
         }
         failing.removeAll(passing);
         return failing;
+    }
+
+    /** A target whose newest probes pass may be about to serve every request again. The others certainly do not. */
+    private static boolean stillFails(TargetEvaluation target) {
+        return target.evidence().passedInARow() == 0 || target.dnsAtFault();
     }
 
     /** Cached objects alone are no reason to move users: they are served for a while when the origin is down. */
