@@ -97,7 +97,7 @@ public final class RecentMoves {
             Collection<SortedMap<CdnId, Verdict>> regions = Optional.ofNullable(newer.get(name.name()))
                     .map(NameHealth::verdicts)
                     .or(() -> Optional.ofNullable(views.get(name.name())).map(NameView::verdicts))
-                    .map(SortedMap::values)
+                    .map(Map::values)
                     .orElse(List.of());
             for (TargetSpec target : name.targets()) {
                 List<Verdict.State> states = regions.stream()
