@@ -51,8 +51,9 @@ final class ReturnConditions {
      * steps. With the defaults these are 12 writes an hour, which is what returns may use.
      */
     private boolean stepDue() {
-        return !situation.anyState(
-                state -> state instanceof TargetState.Returning last && situation.justStepped(last.steppedAt()));
+        return !situation.usersStillMoving()
+                && !situation.anyState(state ->
+                        state instanceof TargetState.Returning last && situation.justStepped(last.steppedAt()));
     }
 
     /** Whether users left the target, and it may get more of them now. */

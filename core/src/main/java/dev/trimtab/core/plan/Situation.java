@@ -104,6 +104,15 @@ public record Situation(
                 .isPresent();
     }
 
+    /** Whether resolvers may still have the answers from before the last automatic change; for one pause between steps at most. */
+    boolean usersStillMoving() {
+        return changed.filter(last -> last.move() != Move.OPERATOR
+                        && reached(last.at())
+                        && !reached(last.at().plus(name.ttl()))
+                        && justStepped(last.at()))
+                .isPresent();
+    }
+
     /** The published shares of each region that is planned separately. */
     public Plan published() {
         Plan plan = current.orElseThrow();
