@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Predicate;
@@ -46,8 +47,8 @@ final class BrokenRequests {
             return evaluations;
         }
         List<TargetEvaluation> rest = new ArrayList<>();
-        boolean usersWait = false;
-        boolean betterTarget = false;
+        List<TargetEvaluation> sources = new ArrayList<>();
+        List<TargetEvaluation> destinations = new ArrayList<>();
         for (TargetEvaluation whole : evaluations) {
             TargetEvaluation part = evaluate.apply(
                     whole.cdn(),
@@ -58,10 +59,28 @@ final class BrokenRequests {
             boolean better = servesPages(part) && whole.evidence().last().ratio() <= FAILED_RATIO_MAX;
             boolean down = part.state() == Verdict.State.UNHEALTHY;
             rest.add(better || down ? part : whole);
-            betterTarget |= better;
-            usersWait |= ((down && stillFails(part)) || !whole.probed()) && hasUsers.test(whole.cdn());
+            if (better) {
+                destinations.add(whole);
+            }
+            if (((down && stillFails(part)) || !whole.probed()) && hasUsers.test(whole.cdn())) {
+                sources.add(whole);
+            }
         }
-        return usersWait && betterTarget ? rest : evaluations;
+        boolean helps =
+                sources.stream().anyMatch(from -> destinations.stream().anyMatch(to -> losesNothing(broken, from, to)));
+        return helps ? rest : evaluations;
+    }
+
+    /** Whether users would lose no page by a move. With random errors, a page looks broken although it often works. */
+    private static boolean losesNothing(Set<CheckId.Request> broken, TargetEvaluation from, TargetEvaluation to) {
+        Map<CheckId.Request, ProbeCounts> after = to.byRequest(NEWEST_PROBES);
+        return from.evidence().last().allFailed()
+                || from.dnsAtFault()
+                || from.byRequest(NEWEST_PROBES).entrySet().stream()
+                        .filter(before -> broken.contains(before.getKey()))
+                        .allMatch(before -> before.getValue().ratio()
+                                >= after.getOrDefault(before.getKey(), ProbeCounts.NONE)
+                                        .ratio());
     }
 
     /** Probes that only an origin has never count as broken: they say whether users may go there. */
