@@ -111,7 +111,7 @@ public final class TargetRules {
             if (input.name().target(cdn).isEmpty()) {
                 return KNOWN_TARGETS.holds(
                         cdn + " is not one of the " + input.name().targets().size() + " targets of "
-                                + input.name().name(),
+                                + input.name().name().withoutDot(),
                         "configuring " + cdn + " as a target");
             }
         }

@@ -99,7 +99,7 @@ class SafetyRulesTest {
     @Test
     void known_targets_blocks_an_unconfigured_target() {
         assertThat(unknownTarget().hold().reason())
-                .contains("cdn-x is not one of the 3 targets of www.steer.example.com.");
+                .contains("cdn-x is not one of the 3 targets of www.steer.example.com");
     }
 
     @Test

@@ -505,7 +505,18 @@ final class Blockers {
     private Optional<Blocker> pin() {
         return interventions
                 .pinOf(name.spec().name(), region)
+                .filter(pin -> !refused(pin))
                 .map(pin -> new Blocker(Kind.PIN, pin.id(), described(pin), lifted(pin, thenDrain())));
+    }
+
+    /** A pin that a safety rule holds keeps nobody anywhere. */
+    private boolean refused(Intervention.Pin pin) {
+        Decision decision = name.decision();
+        return decision.holds()
+                && decision.move() == Move.OPERATOR
+                && decision.current()
+                        .filter(plan -> !plan.in(region).equals(pin.shares()))
+                        .isPresent();
     }
 
     /** In mode observe, the end of an intervention moves nobody by itself. */

@@ -785,6 +785,19 @@ class ExpectedSharesTest {
                 """)).containsEntry("a", 2_500);
     }
 
+    @Test
+    void a_refused_pin_is_not_blamed_for_users_on_a_dead_edge() {
+        assertThat(alarms("""
+                edge a
+                edge b
+                edge c weight=10 capacity=50%
+                0s remove b
+                0s pin p1 * a=80%,b=20% until 20m
+                0s fail a 100% *
+                end 3m
+                """)).contains("the CDNs that work are full").doesNotContain("unpin");
+    }
+
     private static String alarms(String text) {
         return Judge.run(CaseText.read("region default 100%\n" + text)).alarms().toString();
     }

@@ -250,7 +250,7 @@ final class FailoverChecks implements Check {
         boolean frozen = now.frozen(0, "everything", "writes");
         Stream<String> free = working.stream().filter(other -> !now.drained(region, other, 0));
         if (now.pinned(region)) {
-            return working.isEmpty() || frozen ? Optional.empty() : Optional.of("pin");
+            return working.isEmpty() || frozen || now.pinnedToRemoved(region) ? Optional.empty() : Optional.of("pin");
         }
         if (now.frozen(0, "everything")) {
             boolean useful = free.anyMatch(other -> now.room(region, other, PORTION_BP, cdn));

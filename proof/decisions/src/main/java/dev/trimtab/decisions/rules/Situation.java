@@ -471,6 +471,14 @@ final class Situation {
         return inForce(CaseEvent.Pin.class).anyMatch(pin -> pin.region() == null || region.equals(pin.region()));
     }
 
+    /** Whether a pin of the region names a CDN that is no longer configured. It cannot be published any more. */
+    boolean pinnedToRemoved(String region) {
+        return inForce(CaseEvent.Pin.class)
+                .filter(pin -> pin.region() == null || region.equals(pin.region()))
+                .flatMap(pin -> pin.shares().keySet().stream())
+                .anyMatch(cdn -> configuration().cdn(cdn).isEmpty() && share(region, cdn) == 0);
+    }
+
     boolean anyPinned() {
         return inForce(CaseEvent.Pin.class).findAny().isPresent();
     }
