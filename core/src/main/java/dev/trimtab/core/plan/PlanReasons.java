@@ -78,9 +78,11 @@ public final class PlanReasons {
             return Optional.of(target + " is unhealthy ("
                     + verdict.cause().map(FailureClass::word).orElse("failing") + "): " + verdict.reason());
         }
+        String users = share == 0
+                ? " has no users"
+                : (share == target.heldBp() ? " keeps " : " gets ") + Shares.percent(share);
         return !target.usable() && (share > 0 || target.weight() > 0)
-                ? Optional.of(target + (share == target.heldBp() ? " keeps " : " gets ") + Shares.percent(share) + ": "
-                        + verdict.reason())
+                ? Optional.of(target + users + ": " + verdict.reason())
                 : Optional.empty();
     }
 
