@@ -120,7 +120,7 @@ public final class ControlLoop {
         for (int first = 0; first < due.size(); first += BATCH) {
             List<NameSpec> batch = due.subList(first, Math.min(first + BATCH, due.size()));
             List<Planned> plans = propose(batch, before.isEmpty(), input);
-            recentMoves.evaluated(plans.stream()
+            recentMoves.evaluated(() -> plans.stream()
                     .collect(Collectors.toMap(planned -> planned.name().name(), Planned::health)));
             plans.forEach(planned -> decide(planned, input));
         }

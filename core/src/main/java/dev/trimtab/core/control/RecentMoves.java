@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Keeps track of which names left which CDN recently. Used only by the thread of the control loop. */
@@ -31,8 +32,8 @@ public final class RecentMoves {
     /** With returns and operators' moves, which must not delay a failover. */
     private final Map<CdnId, SequencedMap<SteeredName, Instant>> changed = new HashMap<>();
 
-    /** Health that is newer than the views of these names. */
-    private Map<SteeredName, NameHealth> evaluated = Map.of();
+    /** Health that is newer than the views of these names. Only a failover of many names asks for it. */
+    private Supplier<Map<SteeredName, NameHealth>> evaluated = Map::of;
 
     /** Counted at the first use after new verdicts. */
     private Optional<SortedMap<CdnId, RecentFailovers.Spread>> counted = Optional.empty();
@@ -45,15 +46,15 @@ public final class RecentMoves {
     public RecentFailovers begin(Spec spec, SortedMap<SteeredName, NameView> views, Instant now) {
         left.values().forEach(names -> forgetOld(names, now));
         changed.values().forEach(names -> forgetOld(names, now));
-        evaluated(Map.of());
+        evaluated(Map::of);
         return new RecentFailovers(spec.names().size(), cdn -> of(left, cdn), cdn -> of(changed, cdn), () -> {
-            counted = counted.or(() -> Optional.of(spread(spec, views, evaluated)));
+            counted = counted.or(() -> Optional.of(spread(spec, views, evaluated.get())));
             return counted.orElseThrow();
         });
     }
 
     /** Notes the health of the names that are decided next, so that each of them knows for which others a CDN fails. */
-    void evaluated(Map<SteeredName, NameHealth> names) {
+    void evaluated(Supplier<Map<SteeredName, NameHealth>> names) {
         evaluated = names;
         counted = Optional.empty();
     }
