@@ -66,8 +66,6 @@ final class Allocation {
     private final SortedMap<RegionId, SortedMap<CdnId, Integer>> shares = new TreeMap<>();
     /** The limits that have stopped the users of the last move. */
     private final List<CapacityLimits.Limit> full = new ArrayList<>();
-    /** While others make room, the shares before that: an origin may have its load of then. Otherwise empty. */
-    private Map<RegionId, SortedMap<CdnId, Integer>> beforeRoom = Map.of();
 
     Allocation(Situation situation, CapacityLimits limits, Plan start) {
         this(situation, limits, situation.use(), CapacityLimits.basisPoints(start));
@@ -170,6 +168,7 @@ final class Allocation {
         List<Users> following = limit.origin()
                 ? waiting.stream().map(users -> users.last(limit.cdn())).toList()
                 : waiting;
+        CapacityLimits exchange = limits.allowingOriginLoadOf(shares);
         List<Users> best = waiting;
         Allocation room = this;
         for (double part : partsToTry(load(limit, waiting), load(limit, movable))) {
@@ -178,14 +177,13 @@ final class Allocation {
                     .toList();
             // Two attempts: in the second, others may also take the places of those who wait.
             for (List<Users> uncounted : List.of(List.<Users>of(), waiting)) {
-                Allocation more = with(use);
-                more.beforeRoom = shares;
+                Allocation more = new Allocation(situation, exchange, use, shares);
                 more.moveWithout(uncounted, leaving);
                 List<Users> left = more.move(following);
                 boolean enough = left.isEmpty()
                         ? !best.isEmpty()
                         : sum(left) <= sum(best) - (room == this ? GoalMoves.MORE_BP : 1);
-                if (enough && limits.fit(shares, more.shares, use, shares).part() == 1) {
+                if (enough && exchange.fit(shares, more.shares, use).part() == 1) {
                     best = left;
                     room = more;
                 }
@@ -279,7 +277,7 @@ final class Allocation {
                 gains.forEach((cdn, bp) -> all.move(flow.users.region(), flow.users.from(), cdn, bp));
                 wanted.add(gains);
             }
-            CapacityLimits.Fit fit = limits.fit(shares, all.shares, use, beforeRoom);
+            CapacityLimits.Fit fit = limits.fit(shares, all.shares, use);
             // Providers that hold one answer move all users or none.
             double part = situation.oneAnswer() && fit.part() < 1 ? 0 : fit.part();
             for (int i = 0; i < open.size(); i++) {

@@ -60,6 +60,8 @@ public final class CapacityLimits {
     private final LoadSignals signals;
     private final boolean demandMoves;
     private final List<Limit> limits = new ArrayList<>();
+    /** An origin may have the load of these shares, even above its limit. */
+    private final Map<RegionId, SortedMap<CdnId, Integer>> tolerated;
 
     /**
      * One limit: the sum of shares times their cost per basis point must stay below {@code limitBp}.
@@ -126,6 +128,7 @@ public final class CapacityLimits {
     CapacityLimits(Situation situation) {
         this.situation = situation;
         this.signals = situation.signals();
+        this.tolerated = Map.of();
         this.demandMoves = signals.demand() != LoadSignals.NONE.demand()
                 || !signals.totalRps().isEmpty();
         List<CdnSpec> cdns = new ArrayList<>();
@@ -146,12 +149,25 @@ public final class CapacityLimits {
         views.forEach(users -> cdns.forEach(cdn -> addRegional(cdn, users)));
     }
 
+    private CapacityLimits(CapacityLimits same, Map<RegionId, SortedMap<CdnId, Integer>> tolerated) {
+        this.situation = same.situation;
+        this.signals = same.signals;
+        this.demandMoves = same.demandMoves;
+        this.limits.addAll(same.limits);
+        this.tolerated = tolerated;
+    }
+
+    /** For an exchange of users: its second half may give an origin back the load that the first half took. */
+    CapacityLimits allowingOriginLoadOf(Map<RegionId, SortedMap<CdnId, Integer>> start) {
+        return new CapacityLimits(this, start);
+    }
+
     /** With the limits of safety rules, see {@link SafetyRuleSpec#shortens}. */
     CapacityLimits and(List<SafetyRuleSpec> rules) {
         if (rules.isEmpty()) {
             return this;
         }
-        CapacityLimits more = new CapacityLimits(situation);
+        CapacityLimits more = new CapacityLimits(this, tolerated);
         rules.forEach(more::add);
         return more;
     }
@@ -337,19 +353,6 @@ public final class CapacityLimits {
 
     /** How much of a change the limits allow. A limit that is exceeded already must not be exceeded further. */
     Fit fit(Map<RegionId, SortedMap<CdnId, Integer>> from, Map<RegionId, SortedMap<CdnId, Integer>> to, Use use) {
-        return fit(from, to, use, Map.of());
-    }
-
-    /**
-     * How much of one half of a change the limits allow.
-     *
-     * @param start the shares before both halves: an origin may get back the load that it had then
-     */
-    Fit fit(
-            Map<RegionId, SortedMap<CdnId, Integer>> from,
-            Map<RegionId, SortedMap<CdnId, Integer>> to,
-            Use use,
-            Map<RegionId, SortedMap<CdnId, Integer>> start) {
         boolean direct = use == Use.DIRECT || use == Use.LASTING;
         boolean reserve = demandMoves && (use == Use.LASTING || use == Use.WITH_RESERVE);
         double furthest = 1;
@@ -360,7 +363,7 @@ public final class CapacityLimits {
             double hard = use == Use.HEADROOM && limit.origin() ? withHeadroom(limit) : limit.limitBp();
             double most = reserve ? hard * GIVEN_UP_TO : hard;
             if (limit.origin() && !direct) {
-                most = Math.max(most, limit.load(start));
+                most = Math.max(most, limit.load(tolerated));
             }
             if (after <= Math.max(most + ROUNDING_BP, before) + 1e-6) {
                 continue;

@@ -597,7 +597,7 @@ final class Departures {
             return Rank.IN_USE;
         }
         return switch (to.spec().kind()) {
-            case EDGE -> in ? rankOfStandby(to) : rankAfterFault(to);
+            case EDGE -> in ? rankOfStandby(to) : rankOfEdgeNotInUse(to);
             case ORIGIN -> Rank.ORIGIN;
             case STATIC -> Rank.SORRY_PAGE;
         };
@@ -609,7 +609,7 @@ final class Departures {
                 : Rank.STANDBY;
     }
 
-    private static Rank rankAfterFault(Target edge) {
+    private static Rank rankOfEdgeNotInUse(Target edge) {
         if (edge.healthy()) {
             return Rank.RECOVERED;
         }
