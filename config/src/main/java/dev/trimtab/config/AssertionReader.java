@@ -3,7 +3,6 @@ package dev.trimtab.config;
 import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
 import dev.trimtab.core.spec.Assertion;
-import dev.trimtab.core.spec.FailureClass;
 import dev.trimtab.core.spec.JsonPath;
 import dev.trimtab.core.spec.ProbeKind;
 import dev.trimtab.core.spec.RequestSpec;
@@ -54,48 +53,26 @@ final class AssertionReader {
     }
 
     private Assertion create(Cursor at, String source, int bodyLimit) {
-        FailureClass broken = FailureClass.valueOf(RecordReader.constantName(at.word("class")));
-        Assertion.Severity severity = Assertion.Severity.valueOf(RecordReader.constantName(at.word("severity")));
-        return switch (source) {
+        RecordReader<? extends Assertion> reader = switch (source) {
             case "status" -> {
                 TreeSet<Integer> in = new TreeSet<>();
                 at.items("in").forEach(item -> item.whole().ifPresent(in::add));
-                yield new Assertion.Status(in, broken, severity);
+                yield at.as(Assertion.Status.class).with("in", in);
             }
             case "header" ->
-                new Assertion.Header(
-                        at.text("name").orElse("").toLowerCase(Locale.ROOT),
-                        at.isTrue("absent"),
-                        at.text("equals"),
-                        at.text("matches"),
-                        broken,
-                        severity);
-            case "body" ->
-                new Assertion.Body(
-                        at.text("matches"),
-                        at.text("notMatches"),
-                        Math.min(at.bytes("within"), bodyLimit),
-                        broken,
-                        severity);
-            case "json" ->
-                new Assertion.Json(at.text("path").orElse(""), at.text("equals").orElse(""), broken, severity);
+                at.as(Assertion.Header.class)
+                        .with("name", at.word("name").toLowerCase(Locale.ROOT))
+                        .with("absent", at.isTrue("absent"))
+                        .from("equalTo", "equals");
+            case "body" -> at.as(Assertion.Body.class).with("withinBytes", Math.min(at.bytes("within"), bodyLimit));
+            case "json" -> at.as(Assertion.Json.class).from("equalTo", "equals");
             case "tls" ->
-                new Assertion.Tls(
-                        at.text("sanIncludes"),
-                        at.number("minDaysLeft"),
-                        at.number("chainMinDaysLeft"),
-                        at.text("issuer"),
-                        at.word("trustedBy").equals("all"),
-                        broken,
-                        severity);
-            case "timing" ->
-                new Assertion.Timing(
-                        phase(at.text("metric").orElse("")),
-                        at.text("lessThan").flatMap(AmountParser::duration).orElse(Duration.ZERO),
-                        broken,
-                        severity);
+                at.as(Assertion.Tls.class)
+                        .with("trustedByAll", at.word("trustedBy").equals("all"));
+            case "timing" -> at.as(Assertion.Timing.class).with("phase", phase(at.word("metric")));
             default -> throw new IllegalArgumentException("no source of assertions: " + source);
         };
+        return reader.from("failureClass", "class").read();
     }
 
     private void checkConsistency(Cursor at, String source, RequestSpec.Scheme scheme) {

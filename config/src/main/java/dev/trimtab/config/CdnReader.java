@@ -160,7 +160,10 @@ final class CdnReader {
                             + "; a cold cache cannot have a higher hit ratio");
             return Optional.empty();
         }
-        return Optional.of(new CdnSpec.Cache((double) warm / Shares.WHOLE, (double) cold / Shares.WHOLE));
+        return Optional.of(at.as(CdnSpec.Cache.class)
+                .with("warm", (double) warm / Shares.WHOLE)
+                .with("cold", (double) cold / Shares.WHOLE)
+                .read());
     }
 
     private Optional<LocalDate> date(Cursor at) {

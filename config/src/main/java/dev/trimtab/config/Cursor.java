@@ -27,6 +27,11 @@ public record Cursor(String path, YamlNode node, SchemaNode shape) {
         return new Cursor("", new YamlNode.Mapping(Map.of(), 0), shape);
     }
 
+    /** For a section that only some kinds of an entry have, so that the others get its defaults. */
+    Cursor withShape(Section section) {
+        return new Cursor(path, node, section);
+    }
+
     public int line() {
         return node.line();
     }

@@ -81,7 +81,7 @@ final class DrillReader {
         Optional<DrillTemplate.Action> action = section.map(this::action);
         // Also for an unknown kind, so that one run shows all problems.
         Optional<DrillSchedule> schedule = at.get("schedule")
-                .map(given -> new Cursor(given.path(), given.node(), DrillSchema.SCHEDULE))
+                .map(given -> given.withShape(DrillSchema.SCHEDULE))
                 .flatMap(given -> new DrillScheduleReader(given, this::problem)
                         .schedule(action.map(DrillTemplate.Action::max).orElse(Duration.ZERO)));
         if (section.isEmpty() || action.isEmpty()) {
@@ -104,16 +104,15 @@ final class DrillReader {
         if (at.get("of").isPresent() && of.isEmpty()) {
             return Optional.empty();
         }
-        return cdn.map(id -> new DrillTemplate(
-                at.text("name").orElse(""),
-                kind,
-                of,
-                id,
-                regions,
-                action.get(),
-                objectives,
-                approvals,
-                schedule.filter(any -> enabled && sound)));
+        return cdn.map(id -> at.as(DrillTemplate.class)
+                .with("of", of)
+                .with("cdn", id)
+                .with("regions", regions)
+                .with("action", action.get())
+                .with("objectives", objectives)
+                .with("approvals", approvals)
+                .with("schedule", schedule.filter(any -> enabled && sound))
+                .read());
     }
 
     private Optional<SteeredName> steered(Cursor named, Map<SteeredName, NameSpec> names) {
@@ -159,10 +158,20 @@ final class DrillReader {
 
     private DrillTemplate.Action action(Cursor section) {
         return switch (kind) {
-            case "tabletop" -> new DrillTemplate.ReplayIncident(incident(section));
-            case "access" -> new DrillTemplate.AwaitCheckIn(section.text("person"), section.duration("within"));
-            case "shadow" -> new DrillTemplate.InjectFault(fault(section), section.duration("lasts"));
-            case "canary-record" -> new DrillTemplate.MoveTestRecord();
+            case "tabletop" ->
+                section.as(DrillTemplate.ReplayIncident.class)
+                        .with("incident", incident(section))
+                        .read();
+            case "access" ->
+                section.as(DrillTemplate.AwaitCheckIn.class)
+                        .with("person", section.text("person"))
+                        .read();
+            case "shadow" ->
+                section.as(DrillTemplate.InjectFault.class)
+                        .with("fault", fault(section))
+                        .read();
+            case "canary-record" ->
+                section.as(DrillTemplate.MoveTestRecord.class).read();
             default -> moveUsers(section);
         };
     }
@@ -194,13 +203,10 @@ final class DrillReader {
                     section.section("max"),
                     "is " + AmountParser.shown(times.max()) + "; it " + DrillTemplate.Times.RULE);
         }
-        Cursor guardrails = at.section("guardrails");
-        return new DrillTemplate.MoveUsers(
-                section.text("share").flatMap(AmountParser::basisPoints),
-                times,
-                guardrails.text("errorRatio").flatMap(AmountParser::basisPoints),
-                duration(guardrails, "latency"),
-                guardrails.get("originRps").flatMap(Cursor::number));
+        return new RecordReader<>(DrillTemplate.MoveUsers.class, List.of(section, at.section("guardrails")))
+                .with("shareBp", section.text("share").flatMap(AmountParser::basisPoints))
+                .with("times", times)
+                .read();
     }
 
     /** Of all lists of percentages, only [100] describes steps that a drill takes. */
@@ -217,7 +223,7 @@ final class DrillReader {
     }
 
     private DrillTemplate.Objectives objectives(DrillTemplate.Action action) {
-        Cursor section = at.section("objectives");
+        Cursor section = at.section("objectives").withShape(DrillSchema.OBJECTIVES);
         List<String> unmeasured = switch (action) {
             case DrillTemplate.MoveUsers users ->
                 at.get("drain").isPresent() ? List.of("detect") : List.of("detect", "propagated95");
@@ -227,16 +233,16 @@ final class DrillReader {
         unmeasured.forEach(key -> section.get(key)
                 .ifPresent(given -> problems.warning(
                         given.path(), given.line(), "has no effect, because kind " + kind + " does not measure it")));
-        return new DrillTemplate.Objectives(
-                duration(section, "detect"),
-                duration(section, "decide"),
-                duration(section, "apply"),
-                duration(section, "propagated95"),
-                duration(section, "restore"));
+        // These three stay empty without a value: the drill applies their defaults when it starts.
+        return section.as(DrillTemplate.Objectives.class)
+                .with("apply", duration(section, "apply"))
+                .with("propagate", duration(section, "propagated95"))
+                .with("restore", duration(section, "restore"))
+                .read();
     }
 
     private DrillTemplate.Approvals approvals() {
-        Cursor section = at.section("approvals");
+        Cursor section = at.section("approvals").withShape(DrillSchema.APPROVALS);
         section.get("excludeRequester")
                 .filter(given -> !section.isTrue("excludeRequester"))
                 .ifPresent(given -> problems.warning(
@@ -246,9 +252,10 @@ final class DrillReader {
         if (!usable) {
             problem(section.section("expireAfter"), "is " + AmountParser.shown(within) + "; expected 1s to 7d");
         }
-        return new DrillTemplate.Approvals(
-                section.get("required").flatMap(Cursor::whole).orElse(0),
-                usable ? within : DrillTemplate.Approvals.USUALLY_WITHIN);
+        return section.as(DrillTemplate.Approvals.class)
+                .with("required", section.get("required").flatMap(Cursor::whole).orElse(0))
+                .with("within", usable ? within : DrillTemplate.Approvals.USUALLY_WITHIN)
+                .read();
     }
 
     private static Optional<Duration> duration(Cursor section, String key) {

@@ -49,8 +49,12 @@ final class DrillScheduleReader {
         if (jitter.compareTo(JITTER_MAX) > 0) {
             refuse(at.section("jitter"), "expected at most 1d");
         }
-        Optional<DrillSchedule> schedule =
-                cron().map(cron -> new DrillSchedule(cron, zone, windows, blocked, jitter, at.duration("minGap")));
+        Optional<DrillSchedule> schedule = cron().map(cron -> at.as(DrillSchedule.class)
+                .with("cron", cron)
+                .with("zone", zone)
+                .with("windows", windows)
+                .with("blocked", blocked)
+                .read());
         schedule.ifPresent(read -> {
             if (!read.everDue()) {
                 refuse(at.section("cron"), "no year has such a day");

@@ -50,7 +50,7 @@ final class DrillSchema {
                     "0s",
                     "the least time since a drill of this name and kind started, also by hand"));
 
-    private static final Section OBJECTIVES = Section.of(
+    static final Section OBJECTIVES = Section.of(
             optional("detect", TextFormats.DURATION, "", "from a simulated fault to the verdict"),
             optional("decide", TextFormats.DURATION, "", "from the verdict, or from the last step, to the plan"),
             optional(
@@ -69,7 +69,7 @@ final class DrillSchema {
                     AmountParser.shown(Objectives.USUAL_RESTORE),
                     "from the end of the hold to the original shares"));
 
-    private static final Section APPROVALS = Section.of(
+    static final Section APPROVALS = Section.of(
             required(
                     "required",
                     new Whole(0, 10),

@@ -25,9 +25,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SequencedSet;
 import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Reads one steered name and fills in the defaults. */
 final class NameReader {
@@ -89,24 +87,27 @@ final class NameReader {
                     .ifPresent(why -> problems.warning(at.path() + ".name", at.line(), why));
         }
         String notSteered = review.notSteeredBecause(at, name.get(), providers, regions, targets);
-        return Optional.of(new NameSpec(
-                name.get(),
-                hosts,
-                type,
-                alike.one(read.ttl()),
-                probes.stream().map(ProbeId::new).map(alike::one).toList(),
-                regions.stream().map(alike::one).toList(),
-                alike.one(read.quorum()),
-                targets,
-                order.stream().map(alike::one).toList(),
-                providers.stream().map(ProviderSpec::id).toList(),
-                alike.one(read.detect()),
-                alike.one(read.failback()),
-                alike.one(read.limits()),
-                read.automation(),
-                labels(at),
-                notSteered.isEmpty(),
-                notSteered));
+        return Optional.of(withDefaults(at)
+                .as(NameSpec.class)
+                .with("name", name.get())
+                .with("hosts", hosts)
+                .with("type", type)
+                .with("ttl", alike.one(read.ttl()))
+                .with(
+                        "probes",
+                        probes.stream().map(ProbeId::new).map(alike::one).toList())
+                .with("regions", regions.stream().map(alike::one).toList())
+                .with("quorum", alike.one(read.quorum()))
+                .with("targets", targets)
+                .with("fallbackOrder", order.stream().map(alike::one).toList())
+                .with("providers", providers.stream().map(ProviderSpec::id).toList())
+                .with("detect", alike.one(read.detect()))
+                .with("failback", alike.one(read.failback()))
+                .with("limits", alike.one(read.limits()))
+                .with("automation", read.automation())
+                .with("steered", notSteered.isEmpty())
+                .with("notSteeredBecause", notSteered)
+                .read());
     }
 
     /** Most names have no settings of their own. Their policy is read once; its problems belong to {@code defaults}. */
@@ -115,19 +116,15 @@ final class NameReader {
         if (!own && byDefaults.isPresent()) {
             return byDefaults.get();
         }
-        SectionWithDefaults layers = new SectionWithDefaults(
-                Stream.concat(Stream.of(at), root.get("defaults").stream()).toList());
-        PolicyReader.Policy policy = new PolicyReader(layers, at, problems).read();
+        PolicyReader.Policy policy = new PolicyReader(withDefaults(at), at, problems).read();
         if (!own) {
             byDefaults = Optional.of(policy);
         }
         return policy;
     }
 
-    private static SortedMap<String, String> labels(Cursor at) {
-        SortedMap<String, String> labels = new TreeMap<>();
-        at.entries("labels").forEach((key, value) -> value.text().ifPresent(text -> labels.put(key, text)));
-        return labels;
+    private SectionWithDefaults withDefaults(Cursor at) {
+        return new SectionWithDefaults(List.of(at, root.section("defaults")));
     }
 
     /** The configured regions and, always, {@code default}. */

@@ -121,8 +121,13 @@ public final class PolicyReader {
                 .flatMap(text -> Arrays.stream(DayOfWeek.values())
                         .filter(day -> day.name().startsWith(text.toUpperCase(Locale.ROOT))))
                 .toList();
-        return Optional.of(new ReturnWindow(
-                new TreeSet<>(days.isEmpty() ? List.of(DayOfWeek.values()) : days), from.get(), to.get(), zone.get()));
+        return Optional.of(at.get()
+                .as(ReturnWindow.class)
+                .with("days", new TreeSet<>(days.isEmpty() ? List.of(DayOfWeek.values()) : days))
+                .with("from", from.get())
+                .with("to", to.get())
+                .with("zone", zone.get())
+                .read());
     }
 
     /** The schema check reports invalid times. */

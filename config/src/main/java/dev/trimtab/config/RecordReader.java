@@ -34,6 +34,7 @@ final class RecordReader<R extends Record> {
     private final Class<R> type;
     private final List<Cursor> sections;
     private final Map<String, Object> supplied = new HashMap<>();
+    private final Map<String, String> keys = new HashMap<>();
 
     /** @param sections the first one that sets a key gives its value */
     RecordReader(Class<R> type, List<Cursor> sections) {
@@ -44,6 +45,12 @@ final class RecordReader<R extends Record> {
     /** Supplies a component that is not simply the value of its key, such as a reference or a computed value. */
     RecordReader<R> with(String component, Object value) {
         supplied.put(component, value);
+        return this;
+    }
+
+    /** Reads a component from a key with another name, such as {@code class}, which Java reserves. */
+    RecordReader<R> from(String component, String key) {
+        keys.put(component, key);
         return this;
     }
 
@@ -80,7 +87,7 @@ final class RecordReader<R extends Record> {
 
     private Object value(RecordComponent component) {
         String name = component.getName();
-        String key = name.endsWith("Bp") ? name.substring(0, name.length() - 2) : name;
+        String key = keys.getOrDefault(name, name.endsWith("Bp") ? name.substring(0, name.length() - 2) : name);
         for (Cursor section : sections) {
             if (section.has(key) && section.key(key).isPresent()) {
                 return value(component, section, section.key(key).orElseThrow());
@@ -154,6 +161,7 @@ final class RecordReader<R extends Record> {
             case SchemaNode.Whole whole when to == long.class || to == Long.class -> AmountParser::whole;
             case SchemaNode.Flag flag when to == boolean.class || to == Boolean.class -> AmountParser::flag;
             case SchemaNode.Text text when to == String.class -> Optional::of;
+            case SchemaNode.AnyScalar any when to == String.class -> Optional::of;
             case SchemaNode.Choice choice when to == String.class -> Optional::of;
             case SchemaNode.Choice choice
             when to instanceof Class<?> constants && constants.isEnum() ->

@@ -107,13 +107,13 @@ final class SafetyRuleReader {
         if (limit.isEmpty() || problems.hasErrorsUnder(at.path())) {
             return Optional.empty();
         }
-        return Optional.of(new SafetyRuleSpec(
-                at.text("id").get(),
-                fact.get(),
-                cdn,
-                least.isPresent() ? SafetyRuleSpec.Bound.AT_LEAST : SafetyRuleSpec.Bound.AT_MOST,
-                limit.get(),
-                at.duration("for")));
+        return Optional.of(at.as(SafetyRuleSpec.class)
+                .with("fact", fact.get())
+                .with("cdn", cdn)
+                .with("bound", least.isPresent() ? SafetyRuleSpec.Bound.AT_LEAST : SafetyRuleSpec.Bound.AT_MOST)
+                .with("limit", limit.get())
+                .from("lasting", "for")
+                .read());
     }
 
     private Optional<CdnId> cdn(Cursor at, Fact fact) {

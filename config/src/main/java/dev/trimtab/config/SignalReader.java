@@ -82,7 +82,7 @@ final class SignalReader {
     private SignalSpec signal(String name, Cursor at) {
         SignalSpec signal = at.as(SignalSpec.class)
                 .with("name", name)
-                .with("server", at.word("prometheus"))
+                .from("server", "prometheus")
                 .with("secret", at.get("credential").flatMap(named -> known.secretFile(root, named)))
                 .read();
         if (signal.user().isPresent() && at.get("credential").isEmpty()) {
@@ -120,7 +120,10 @@ final class SignalReader {
         Map<Measure, SignalSpec> found = new EnumMap<>(Measure.class);
         names.forEach((measure, name) ->
                 Optional.ofNullable(signals.get(name)).ifPresent(signal -> found.put(measure, signal)));
-        return new CdnSpec.Signals(found, section.percent("maxErrorRatio"));
+        return section.as(CdnSpec.Signals.class)
+                .with("byMeasure", found)
+                .from("maxErrorBp", "maxErrorRatio")
+                .read();
     }
 
     private static boolean isOrigin(Cursor cdn) {

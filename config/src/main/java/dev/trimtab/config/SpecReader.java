@@ -130,19 +130,20 @@ public final class SpecReader {
                             .findFirst())
                     .ifPresent(provider -> embedded.warn(at, provider));
         }
-        return new Spec(
-                digest,
-                credentials,
-                providers,
-                regions,
-                cdns,
-                vantages,
-                controlGroup(root, names.values()),
-                probes,
-                names,
-                new SafetyRuleReader(root, known, cdns, names.values(), problems).rules(),
-                root.section("publish").as(PublishSpec.class).read(),
-                DrillReader.read(root, known, names, problems));
+        return root.as(Spec.class)
+                .with("digest", digest)
+                .with("credentials", credentials)
+                .with("providers", providers)
+                .with("regions", regions)
+                .with("cdns", cdns)
+                .with("vantages", vantages)
+                .with("controlGroup", controlGroup(root, names.values()))
+                .with("probes", probes)
+                .with("names", names)
+                .with("safetyRules", new SafetyRuleReader(root, known, cdns, names.values(), problems).rules())
+                .with("publish", root.section("publish").as(PublishSpec.class).read())
+                .with("drills", DrillReader.read(root, known, names, problems))
+                .read();
     }
 
     /** Reads the control group. Its hosts must not be steered names, because they would fail together with them. */

@@ -59,12 +59,13 @@ final class TargetReader {
             return Optional.empty();
         }
         // Shares the whole target if other names have an equal one, and otherwise its parts.
-        return Optional.of(alike.one(new TargetSpec(
-                alike.one(new CdnId(cdn.get())),
-                alike.one(answer.get()),
-                weights,
-                alike.one(at.text("probeAt").orElse("")),
-                pinned)));
+        return Optional.of(alike.one(at.as(TargetSpec.class)
+                .with("cdn", alike.one(new CdnId(cdn.get())))
+                .with("answer", alike.one(answer.get()))
+                .with("weights", weights)
+                .with("probeAt", alike.one(at.text("probeAt").orElse("")))
+                .with("pinned", pinned)
+                .read()));
     }
 
     private Optional<Answer> answer(Cursor at) {
