@@ -28,7 +28,7 @@ final class DrillReports {
     private DrillReports() {}
 
     static JsonObject json(DrillRun run, ApiPorts ports) {
-        JsonObject json = ApiDrillJson.of(run);
+        JsonObject json = ApiJson.withAllNames(run);
         return run.real()
                 ? json.mergeIn(new ApiJson()
                         .put(

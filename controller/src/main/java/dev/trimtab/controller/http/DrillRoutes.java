@@ -54,7 +54,7 @@ final class DrillRoutes {
                 run -> ListPage.position(run.requestedAt(), run.id()),
                 Comparator.reverseOrder());
         JsonArray items = new JsonArray();
-        part.items().forEach(run -> items.add(ApiDrillJson.listed(run)));
+        part.items().forEach(run -> items.add(ApiJson.of(run)));
         return part.head().put("items", items);
     }
 
@@ -107,7 +107,7 @@ final class DrillRoutes {
         DrillRun shown = preflight.objections().isEmpty() ? shown(run) : run;
         // A simulation changes nothing, so its preview is the drill itself.
         return shown.ended()
-                ? ApiDrillJson.of(shown)
+                ? ApiJson.withAllNames(shown)
                 : new ApiJson()
                         .put("objections", preflight.objections())
                         .put("before", preflight.before())
@@ -117,7 +117,7 @@ final class DrillRoutes {
 
     /** Starts a drill, or shows the run that an earlier request with the same key has started. */
     JsonObject start(RequestSchema.Checked body, String actor, Optional<IdempotencyKey> key) {
-        return ApiDrillJson.of(key.flatMap(this::startedWith)
+        return ApiJson.withAllNames(key.flatMap(this::startedWith)
                 .or(() -> start(parse(body, actor, key)))
                 .or(() -> key.flatMap(this::startedWith))
                 .orElseThrow(IdempotencyKey::reused));
@@ -225,7 +225,7 @@ final class DrillRoutes {
 
     /** Shows the run as it would be after a command. */
     JsonObject preview(String id, String actor, Command command) {
-        return ApiDrillJson.of(changed(run(id), actor, command));
+        return ApiJson.withAllNames(changed(run(id), actor, command));
     }
 
     private DrillRun changed(DrillRun run, String actor, Command command) {
@@ -244,7 +244,7 @@ final class DrillRoutes {
             DrillRun run = run(id);
             DrillRun next = changed(run, actor, command);
             if (next.revision() == run.revision()) {
-                return ApiDrillJson.of(run);
+                return ApiJson.withAllNames(run);
             }
             Optional<String> finding = DrillFindings.changed(run, next).map(DrillFinding::sentence);
             if (attempt == 0) {
@@ -261,7 +261,7 @@ final class DrillRoutes {
                     announce(next.eventAfter(run), next);
                 }
                 ports.wake().run();
-                return ApiDrillJson.of(next);
+                return ApiJson.withAllNames(next);
             }
         }
         throw new ApiProblem(

@@ -1,10 +1,8 @@
 package dev.trimtab.controller.http;
 
 import dev.trimtab.controller.cluster.EvidenceStore.Shown;
-import dev.trimtab.core.observe.CheckId;
 import dev.trimtab.core.observe.Outcome;
 import dev.trimtab.core.observe.ProbeResult;
-import dev.trimtab.core.spec.AddressFamily;
 import dev.trimtab.link.message.ProbeEvidence;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -66,33 +64,15 @@ final class EvidenceJson {
                 + evidence.before().map(words -> "; before that: " + words).orElse("") + ".";
     }
 
-    private static ApiJson of(Shown shown) {
-        ProbeEvidence evidence = shown.evidence();
-        ProbeResult result = evidence.result();
-        CheckId check = result.check();
+    private static JsonObject of(Shown shown) {
         return new ApiJson()
                 .put("vantage", shown.vantage())
                 .put("arrived", shown.arrived())
-                .put("at", evidence.at())
-                .put("cdn", check.target().cdn())
-                .put("host", check.host())
-                .put("probe", check.probe())
-                .put("family", check.family() == AddressFamily.V4 ? "ipv4" : "ipv6")
-                .put("turn", result.turn())
-                .put("outcome", outcome(result.outcome()))
-                .put("class", failure(result.outcome()))
-                .put("detail", result.detail())
-                .put("before", evidence.before())
-                .put("address", evidence.address())
-                .put("protocol", evidence.protocol())
-                .put("phases", result.phases())
-                .put("headers", evidence.headers())
-                .put("certificates", evidence.chain())
-                .put("notes", evidence.notes())
-                .put("body", evidence.body());
+                .json()
+                .mergeIn(ApiJson.of(shown.evidence()));
     }
 
-    private static String outcome(Outcome outcome) {
+    static String outcome(Outcome outcome) {
         return switch (outcome) {
             case Outcome.Pass pass -> "pass";
             case Outcome.Degraded degraded -> "degraded";
@@ -101,7 +81,7 @@ final class EvidenceJson {
         };
     }
 
-    private static @Nullable String failure(Outcome outcome) {
+    static @Nullable String failure(Outcome outcome) {
         return switch (outcome) {
             case Outcome.Degraded degraded -> degraded.failureClass().word();
             case Outcome.Fail fail -> fail.failureClass().word();

@@ -6,7 +6,6 @@ import dev.trimtab.core.health.Verdict;
 import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.Shares;
 import dev.trimtab.core.name.TargetId;
-import dev.trimtab.core.observe.Reading;
 import dev.trimtab.core.spec.CdnKind;
 import dev.trimtab.core.spec.CdnSpec;
 import dev.trimtab.core.spec.FailureClass;
@@ -42,7 +41,7 @@ final class HealthJson {
         return new ApiJson()
                 .put("name", name.spec().name())
                 .put("regions", regions(name))
-                .put("traffic", traffic(view, name))
+                .put("traffic", CdnTraffic.of(view, name))
                 .put("sentence", ActiveProblems.sentences(view, name, now).getFirst())
                 .put("leftOut", leftOut.map(vantage -> leftOut(view, vantage)))
                 .put(
@@ -58,22 +57,6 @@ final class HealthJson {
                     .flatMap(target -> NameJson.verdict(name, region, target.cdn()).stream());
             return new ApiJson().put("region", region).put("targets", verdicts);
         });
-    }
-
-    /** What signals say of each target that has any. */
-    static Stream<ApiJson> traffic(RoundView view, NameView name) {
-        return CdnTraffic.of(view, name).stream()
-                .map(traffic -> new ApiJson()
-                        .put("cdn", traffic.cdn())
-                        .put("requestsPerSecond", value(traffic.readings().requests()))
-                        .put("shareBp", traffic.shareBp())
-                        .put("errorRatio", value(traffic.readings().errorRatio()))
-                        .put("hitRatio", value(traffic.readings().hitRatio()))
-                        .put("sentence", traffic.sentence()));
-    }
-
-    private static Optional<Double> value(Reading reading) {
-        return reading instanceof Reading.Known(double value) ? Optional.of(value) : Optional.empty();
     }
 
     private static ApiJson leftOut(RoundView view, RoundView.VantageView vantage) {

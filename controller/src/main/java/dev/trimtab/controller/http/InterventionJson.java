@@ -4,8 +4,6 @@ import dev.trimtab.core.intervention.Intervention;
 import dev.trimtab.core.port.Leadership;
 import io.vertx.core.json.JsonObject;
 import java.time.Instant;
-import java.util.Collection;
-import java.util.List;
 import java.util.Optional;
 
 /** What the API says about an intervention besides its fields, which {@link ApiJson} names. */
@@ -20,10 +18,5 @@ final class InterventionJson {
     /** An active one waits while this controller does not lead. */
     static String state(Intervention intervention, Instant now, Optional<Leadership.Lease> lease) {
         return !intervention.activeAt(now) ? "ended" : lease.isPresent() ? "active" : "waiting-for-leader";
-    }
-
-    /** No selection means all, which the API writes as {@code ["*"]}. */
-    static Collection<?> orAll(Collection<?> selected) {
-        return selected.isEmpty() ? List.of("*") : selected;
     }
 }

@@ -55,12 +55,12 @@ final class NameExplanation {
                 .put("asOf", round.at())
                 .put("text", text)
                 .put("health", HealthJson.regions(view))
-                .put("traffic", HealthJson.traffic(round, view))
+                .put("traffic", CdnTraffic.of(round, view))
                 .put("standings", standings)
                 .put("interventions", view.interventions())
-                .put("decision", NameJson.decision(view.decision()))
-                .put("lastMove", view.lastMove().map(NameJson::decision))
-                .put("deliveries", NameJson.syncStatuses(view))
+                .put("decision", view.decision())
+                .put("lastMove", view.lastMove())
+                .put("deliveries", view.syncStatuses().values())
                 .put("convergence", convergence(round, view))
                 .put(
                         "evidence",

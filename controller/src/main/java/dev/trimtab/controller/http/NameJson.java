@@ -7,7 +7,6 @@ import dev.trimtab.core.name.Shares;
 import dev.trimtab.core.name.SteeredName;
 import dev.trimtab.core.plan.Plan;
 import dev.trimtab.core.plan.TargetState;
-import dev.trimtab.core.safety.Decision;
 import dev.trimtab.core.safety.RuleResult;
 import dev.trimtab.core.spec.NameSpec;
 import dev.trimtab.core.status.NameView;
@@ -45,7 +44,7 @@ final class NameJson {
                 .put("division", view.division())
                 .put("changesLastHour", view.changes().size())
                 .put("regions", view.regions().stream().map(region -> region(view, region)))
-                .put("deliveries", syncStatuses(view))
+                .put("deliveries", view.syncStatuses().values())
                 .put("interventions", view.interventions())
                 .putIfPresent("errorsBp", Optional.ofNullable(errorsBp.get(spec.name())));
     }
@@ -65,8 +64,8 @@ final class NameJson {
                 .put("ttlSeconds", view.spec().ttl().toSeconds())
                 .put("providers", view.spec().providers())
                 .put("quorum", view.spec().quorum())
-                .put("decision", decision(view.decision()))
-                .put("lastMove", view.lastMove().map(NameJson::decision))
+                .put("decision", view.decision())
+                .put("lastMove", view.lastMove())
                 .put("publication", view.publication())
                 .json();
     }
@@ -125,34 +124,8 @@ final class NameJson {
         return new ApiJson()
                 .put("name", view.spec().name())
                 .put("regions", regions)
-                .put("providers", syncStatuses(view))
+                .put("providers", view.syncStatuses().values())
                 .json();
-    }
-
-    static Stream<ApiJson> syncStatuses(NameView view) {
-        return view.syncStatuses().values().stream()
-                .map(status -> new ApiJson()
-                        .put("provider", status.provider())
-                        .put("state", status.state().word())
-                        .put("generation", status.generation())
-                        .put("acceptedAt", status.acceptedAt().isAfter(Instant.EPOCH) ? status.acceptedAt() : null)
-                        .put("held", status.held().map(set -> set.shares()))
-                        .put("verification", status.verification())
-                        .put("attempts", status.attempts())
-                        .put("retryAt", status.attempts() > 0 ? status.retryAt() : null)
-                        .put("trouble", status.trouble()));
-    }
-
-    static ApiJson decision(Decision decision) {
-        return new ApiJson()
-                .put("at", decision.at())
-                .put("move", decision.move())
-                .put("disposition", decision.disposition())
-                .put("because", decision.because())
-                .put("ruling", ruling(decision.heldBy()))
-                .put("rules", decision.rules())
-                .put("planDigest", decision.wanted().map(Plan::digest))
-                .put("plan", decision.wanted());
     }
 
     static JsonObject ruling(Optional<RuleResult> heldBy) {

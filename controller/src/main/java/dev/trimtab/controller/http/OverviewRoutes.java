@@ -81,7 +81,7 @@ final class OverviewRoutes {
 
     /** All names of a large installation would fill the heap of {@code trimtab}, so a client must ask for more. */
     private static int listed(RoundView round) {
-        return LargeInstallation.is(round.names().size()) ? StatusJson.NAMES_MAX : Integer.MAX_VALUE;
+        return LargeInstallation.is(round.names().size()) ? ApiJson.NAMES_MAX : Integer.MAX_VALUE;
     }
 
     void names(RoutingContext request) {

@@ -29,11 +29,6 @@ import java.util.SortedMap;
 
 /** The whole installation in answers of the API. {@link NameJson} has single names. */
 final class StatusJson {
-    /** Limits of names that are listed for one entry; the total is given too. */
-    static final int NAMES_MAX = 100;
-
-    private static final int UNREADY_NAMES_MAX = 20;
-
     private StatusJson() {}
 
     /**
@@ -54,14 +49,9 @@ final class StatusJson {
                 .put("level", summary.level())
                 .put("sentence", summary.sentence())
                 .put("problems", summary.problems().stream().map(ActiveProblem::sentence))
-                .put("activeProblems", summary.problems().stream().map(ActiveProblemJson::of))
-                .put(
-                        "blockedFailovers",
-                        BlockedFailover.of(view, impacts).stream().map(StatusJson::blocked))
-                .put(
-                        "notReady",
-                        UnreadyTarget.of(view, view.names().values(), samples, impacts).stream()
-                                .map(StatusJson::notReady))
+                .put("activeProblems", summary.problems())
+                .put("blockedFailovers", BlockedFailover.of(view, impacts))
+                .put("notReady", UnreadyTarget.of(view, view.names().values(), samples, impacts))
                 .put("probeFlaws", ProbeFlaw.of(view.spec()))
                 .put("leader", leader(view))
                 .put("store", store)
@@ -73,30 +63,6 @@ final class StatusJson {
                 .put("namesInAll", view.names().size())
                 .put("cdns", view.spec().cdns().keySet())
                 .json();
-    }
-
-    private static ApiJson blocked(BlockedFailover blocked) {
-        return new ApiJson()
-                .put("blocker", blocked.blocker().kind().word())
-                .put("id", blocked.blocker().id())
-                .put("why", blocked.blocker().why())
-                .put("lift", blocked.blocker().lift().text())
-                .put("names", blocked.names().stream().limit(NAMES_MAX))
-                .put("namesInAll", blocked.names().size())
-                .put("cdns", blocked.cdns())
-                .put("shareBp", blocked.shareBp())
-                .put("since", blocked.since())
-                .put("pages", blocked.pages())
-                .put("sentence", blocked.sentence());
-    }
-
-    private static ApiJson notReady(UnreadyTarget target) {
-        return new ApiJson()
-                .put("cdn", target.cdn())
-                .put("kind", target.kind())
-                .put("names", target.names().stream().limit(UNREADY_NAMES_MAX))
-                .put("namesInAll", target.names().size())
-                .put("sentence", target.sentence());
     }
 
     private static ApiJson leader(RoundView view) {

@@ -97,7 +97,7 @@ class ManyNamesIT extends AgainstRunningApi {
 
         JsonNode overview = JSON.readTree(get("/v1/overview").body());
 
-        assertThat(overview.path("names").size()).isEqualTo(StatusJson.NAMES_MAX);
+        assertThat(overview.path("names").size()).isEqualTo(ApiJson.NAMES_MAX);
         assertThat(overview.path("namesInAll").asInt()).isEqualTo(ABOVE_NAMES + 1);
         assertThat(JSON.readTree(get("/v1/overview?limit=150").body())
                         .path("names")

@@ -40,6 +40,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class JsonOutput {
     private final SimpleModule forms = new SimpleModule();
+    private final List<Computed> computed = new ArrayList<>();
+
+    private record Computed(Class<?> type, String name, Function<Object, @Nullable Object> value) {}
 
     public JsonOutput() {
         for (Class<?> type : List.of(
@@ -80,6 +83,12 @@ public final class JsonOutput {
         return this;
     }
 
+    /** Lets later {@link #fields} use a function like a method of this type. It must be the last one of a field. */
+    public <T> JsonOutput computed(Class<T> type, String name, Function<T, @Nullable Object> value) {
+        computed.add(new Computed(type, name, owner -> value.apply(type.cast(owner))));
+        return this;
+    }
+
     /**
      * Names the fields of a record, separated by spaces.
      *
@@ -94,7 +103,7 @@ public final class JsonOutput {
      */
     public JsonOutput fields(Class<? extends Record> type, String fields) {
         List<Field> all = Arrays.stream(fields.split(" ", -1))
-                .map(field -> Field.of(type, field))
+                .map(field -> Field.of(type, field, computed))
                 .toList();
         return as(type, record -> {
             Map<String, @Nullable Object> values = new LinkedHashMap<>();
@@ -120,14 +129,20 @@ public final class JsonOutput {
     }
 
     private record Field(String name, boolean optional, Function<Object, @Nullable Object> value) {
-        static Field of(Class<?> type, String field) {
+        static Field of(Class<?> type, String field, List<Computed> computed) {
             String name = field.replaceFirst("[?*=:].*", "");
             if (field.contains(":")) {
                 return new Field(name, false, record -> field.substring(name.length() + 1));
             }
-            List<Method> path = new ArrayList<>();
+            List<Function<Object, @Nullable Object>> path = new ArrayList<>();
             Class<?> owner = type;
             for (String step : (field.contains("=") ? field.replaceFirst(".*=", "") : name).split("\\.", -1)) {
+                Optional<Computed> function = find(computed, owner, step);
+                if (function.isPresent()) {
+                    path.add(function.get().value());
+                    owner = Object.class;
+                    continue;
+                }
                 Method method;
                 try {
                     method = owner.getMethod(step);
@@ -137,7 +152,7 @@ public final class JsonOutput {
                 }
                 // The record need not be public.
                 method.setAccessible(true);
-                path.add(method);
+                path.add(value -> call(method, value));
                 owner = method.getGenericReturnType() instanceof ParameterizedType generic
                                 && generic.getRawType() == Optional.class
                                 && generic.getActualTypeArguments()[0] instanceof Class<?> content
@@ -157,16 +172,26 @@ public final class JsonOutput {
             return selected == null ? "*" : selected;
         }
 
-        private static @Nullable Object follow(List<Method> path, Object record) {
+        private static Optional<Computed> find(List<Computed> computed, Class<?> owner, String name) {
+            return computed.stream()
+                    .filter(one -> one.name().equals(name) && one.type().isAssignableFrom(owner))
+                    .findFirst();
+        }
+
+        private static @Nullable Object follow(List<Function<Object, @Nullable Object>> path, Object record) {
             Object value = record;
-            for (Method method : path) {
-                try {
-                    value = value == null ? null : content(method.invoke(value));
-                } catch (ReflectiveOperationException failed) {
-                    throw new IllegalStateException(method + " failed", failed);
-                }
+            for (Function<Object, @Nullable Object> step : path) {
+                value = value == null ? null : content(step.apply(value));
             }
             return value;
+        }
+
+        private static @Nullable Object call(Method method, Object owner) {
+            try {
+                return method.invoke(owner);
+            } catch (ReflectiveOperationException failed) {
+                throw new IllegalStateException(method + " failed", failed);
+            }
         }
     }
 }

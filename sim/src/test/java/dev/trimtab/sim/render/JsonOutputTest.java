@@ -29,9 +29,15 @@ class JsonOutputTest {
             until?=last.at last? cdn | {"cdn":"edge-a"}
             id=names.size.toString   | {"id":"0"}
             cdn* last* names*        | {"cdn":"edge-a","last":"*","names":["*"]}
+            ms=first.at.inMillis     | {"ms":0}
+            ms=last.at.inMillis      | {"ms":null}
             """)
     void only_the_named_fields_are_written(String fields, String json) {
-        JsonNode written = new JsonOutput().fields(Move.class, fields).mapper().valueToTree(MOVE);
+        JsonNode written = new JsonOutput()
+                .computed(Instant.class, "inMillis", Instant::toEpochMilli)
+                .fields(Move.class, fields)
+                .mapper()
+                .valueToTree(MOVE);
 
         assertThat(written).hasToString(json);
     }

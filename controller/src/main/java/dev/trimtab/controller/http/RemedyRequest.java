@@ -2,41 +2,18 @@ package dev.trimtab.controller.http;
 
 import dev.trimtab.core.intervention.Intervention;
 import dev.trimtab.core.name.Shares;
-import dev.trimtab.operations.status.ActiveProblem;
 import dev.trimtab.operations.status.Remedy;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** A problem as JSON, with the request that does the same as its command. */
-final class ActiveProblemJson {
-    private ActiveProblemJson() {}
-
-    static ApiJson of(ActiveProblem problem) {
-        return new ApiJson()
-                .put("id", problem.id())
-                .put("type", problem.type().word())
-                .put("severity", problem.severity().word())
-                .put("names", problem.affected().names().stream().limit(StatusJson.NAMES_MAX))
-                .put("namesInAll", problem.affected().names().size())
-                .put("cdns", problem.affected().cdns())
-                .put("regions", problem.affected().regions())
-                .put("shareBp", problem.affected().shareBp())
-                .put("errorsBp", problem.affected().errorsBp())
-                .put("since", problem.since())
-                .put("what", problem.what())
-                .put("action", problem.action())
-                .put("waitsFor", problem.waitsFor())
-                .put("help", problem.help())
-                .put("command", problem.remedy().command())
-                .put("request", request(problem.remedy()))
-                .put("runbook", "/runbooks/" + problem.runbook())
-                .put("sentence", problem.sentence());
-    }
+/** The request to the API that does the same as the command of a remedy. */
+final class RemedyRequest {
+    private RemedyRequest() {}
 
     /** Empty when no single request does what the command does. */
-    static Optional<JsonObject> request(Remedy remedy) {
+    static Optional<JsonObject> of(Remedy remedy) {
         return switch (remedy) {
             case Remedy.End(Intervention intervention, String condition) ->
                 Optional.of(request("DELETE", path(intervention) + "/" + intervention.id()));
@@ -48,7 +25,7 @@ final class ActiveProblemJson {
             case Remedy.Drain drain -> {
                 ApiJson body = started()
                         .put("cdn", drain.cdn())
-                        .put("names", InterventionJson.orAll(drain.names()))
+                        .put("names", drain.names().isEmpty() ? List.of("*") : drain.names())
                         .putIfPresent("regions", Optional.of(drain.regions()).filter(regions -> !regions.isEmpty()));
                 if (!drain.overriddenRule().isEmpty()) {
                     body.put("overrideRules", List.of(drain.overriddenRule()));

@@ -12,7 +12,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** The request of a problem moves the same users as its command. */
-class ActiveProblemJsonTest {
+class RemedyRequestTest {
     private static final CdnId EDGE = new CdnId("edge-a");
     private static final SteeredName WWW = SteeredName.of("www.steer.example.com");
     private static final RegionId EU = new RegionId("eu");
@@ -38,6 +38,6 @@ class ActiveProblemJsonTest {
     }
 
     private static JsonObject body(Remedy remedy) {
-        return ActiveProblemJson.request(remedy).orElseThrow().getJsonObject("body");
+        return RemedyRequest.of(remedy).orElseThrow().getJsonObject("body");
     }
 }
