@@ -30,6 +30,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -66,6 +67,7 @@ class AgentTest {
     }
 
     @Test
+    @Tag("services")
     void many_changes_cause_at_most_eleven_reports_a_second() {
         Check one = Checks.http(80);
         Check[] many = IntStream.range(0, 1000)

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -72,6 +73,7 @@ class EffectOfValuesTest {
 
     @ParameterizedTest
     @MethodSource("values")
+    @Tag("services")
     void every_value_changes_the_manifests(String path) {
         Chart example = ValuesSchema.onlyInExampleCreated(path) ? Chart.example("created") : Chart.three();
         Chart base = PREREQUISITES.keySet().stream()

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -64,6 +65,7 @@ class EnrolledKeysIT {
     }
 
     @Test
+    @Tag("services")
     void a_new_key_counts_although_the_store_lost_earlier_ones() throws Exception {
         try (PostgresServer server = PostgresServer.start()) {
             StoreAddress postgres = PostgresStoreIT.freshDatabase(server);

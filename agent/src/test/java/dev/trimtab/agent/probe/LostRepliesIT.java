@@ -33,6 +33,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.xbill.DNS.Rcode;
 
@@ -138,6 +139,7 @@ final class LostRepliesIT {
     }
 
     @Test
+    @Tag("services")
     void a_name_whose_own_name_servers_are_dead_fails_at_once() throws Exception {
         probe("edge.cdn.test", 30, Turn.INTERVAL);
         server.lose(query -> query.getQuestion().getName().toString().startsWith("edge"));

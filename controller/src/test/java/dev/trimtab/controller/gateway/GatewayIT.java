@@ -331,6 +331,7 @@ final class GatewayIT {
     }
 
     @Test
+    @Tag("services")
     void silent_and_half_open_connections_are_closed() throws Exception {
         try (Socket halfOpen = new Socket(InetAddress.getLoopbackAddress(), port);
                 RawClient silent = RawClient.connect(port, fra)) {

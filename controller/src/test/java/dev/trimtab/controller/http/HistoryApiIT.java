@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The history of a name and the timeline, from real stores. */
@@ -178,6 +179,7 @@ class HistoryApiIT extends AgainstRunningApi {
     }
 
     @Test
+    @Tag("services")
     void while_postgresql_hangs_every_read_answers_from_memory() throws Exception {
         try (PostgresServer server = PostgresServer.start()) {
             hang(server, server.address(server.newDatabase()));

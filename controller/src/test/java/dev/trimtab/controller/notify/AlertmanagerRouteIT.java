@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -86,6 +87,7 @@ class AlertmanagerRouteIT {
     }
 
     @Test
+    @Tag("services")
     void the_next_leader_continues_and_ends_an_alert() throws Exception {
         try (Leader first = leader(7, server.url());
                 Leader second = leader(0, server.url())) {

@@ -121,6 +121,7 @@ class IncrementalProperties {
     }
 
     @Test
+    @Tag("decisions")
     void parallel_planning_gives_the_same_result_as_one_thread() {
         Seeds.forAll(SEEDS, random -> {
             Course course = new Course(random);
