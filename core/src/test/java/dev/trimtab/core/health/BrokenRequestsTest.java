@@ -53,6 +53,19 @@ class BrokenRequestsTest {
         assertThat(scene.states()).allMatch(Verdict.State::fails);
     }
 
+    @Test
+    void random_errors_do_not_make_an_edge_with_a_dead_request_usable() {
+        fail((cdn, kind) -> kind == ProbeKind.CACHED_OBJECT && cdn.equals(B));
+        Scene.Faults others = scene.faults;
+        scene.faults = (vantage, cdn, kind) ->
+                cdn.equals(A) ? Scene.Fault.of(0.55, FailureClass.STATUS) : others.at(vantage, cdn, kind);
+
+        for (int probe = 0; probe < 180; probe++) {
+            scene.tick();
+            assertThat(scene.state(B).usable()).as(scene.of(B).reason()).isFalse();
+        }
+    }
+
     /** The origin refuses all direct requests. */
     private void fail(BiPredicate<CdnId, ProbeKind> fails) {
         scene.faults = (vantage, cdn, kind) ->

@@ -70,6 +70,24 @@ class PlanningTest {
     }
 
     @Test
+    void a_return_waits_until_users_have_followed_a_failover() {
+        PlanBench two = new PlanBench(Map.of(EU, 7_000, AF, 3_000));
+        two.round();
+        two.says(EU, A, State.UNHEALTHY, 0.9);
+        two.after(Duration.ofMinutes(5));
+        two.says(EU, A, State.HEALTHY, 0);
+        two.after(two.situation().failback().holdDown());
+        two.says(AF, B, State.UNHEALTHY, 0.9);
+
+        two.after(two.situation().name().ttl());
+        assertThat(two.share(AF, B)).isZero();
+        assertThat(two.share(EU, A)).isZero();
+
+        two.after(Duration.ofSeconds(10));
+        assertThat(two.share(EU, A)).isEqualTo(100);
+    }
+
+    @Test
     void a_failure_in_one_region_moves_only_its_users() {
         PlanBench two = new PlanBench(Map.of(EU, 7_000, AF, 3_000));
         two.round();
