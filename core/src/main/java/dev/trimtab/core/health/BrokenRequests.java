@@ -66,21 +66,31 @@ final class BrokenRequests {
                 sources.add(whole);
             }
         }
-        boolean helps =
-                sources.stream().anyMatch(from -> destinations.stream().anyMatch(to -> losesNothing(broken, from, to)));
-        return helps ? rest : evaluations;
+        boolean anyMove =
+                sources.stream().anyMatch(from -> destinations.stream().anyMatch(to -> helps(broken, from, to)));
+        return anyMove ? rest : evaluations;
     }
 
-    /** Whether users would lose no page by a move. With random errors, a page looks broken although it often works. */
-    private static boolean losesNothing(Set<CheckId.Request> broken, TargetEvaluation from, TargetEvaluation to) {
+    /**
+     * Whether a move halves the errors, or loses no page. With random errors, a page looks broken although it often works.
+     */
+    private static boolean helps(Set<CheckId.Request> broken, TargetEvaluation from, TargetEvaluation to) {
+        Map<CheckId.Request, ProbeCounts> before = from.byRequest(NEWEST_PROBES);
         Map<CheckId.Request, ProbeCounts> after = to.byRequest(NEWEST_PROBES);
         return from.evidence().last().allFailed()
                 || from.dnsAtFault()
-                || from.byRequest(NEWEST_PROBES).entrySet().stream()
-                        .filter(before -> broken.contains(before.getKey()))
-                        .allMatch(before -> before.getValue().ratio()
-                                >= after.getOrDefault(before.getKey(), ProbeCounts.NONE)
+                || failedRatio(before) >= 2 * failedRatio(after)
+                || before.entrySet().stream()
+                        .filter(page -> broken.contains(page.getKey()))
+                        .allMatch(page -> page.getValue().ratio()
+                                >= after.getOrDefault(page.getKey(), ProbeCounts.NONE)
                                         .ratio());
+    }
+
+    private static double failedRatio(Map<CheckId.Request, ProbeCounts> byRequest) {
+        return byRequest.values().stream()
+                .reduce(ProbeCounts.NONE, ProbeCounts::plus)
+                .ratio();
     }
 
     /** Probes that only an origin has never count as broken: they say whether users may go there. */
