@@ -29,9 +29,7 @@ public final class NextMove {
             next.add(target.verdict().sameUseSince(), next.failback.holdDownMax());
         }
         situation.targetStates().byRegionAndCdn().values().forEach(next::addWaits);
-        situation
-                .changed()
-                .ifPresent(last -> next.addPauses(last, situation.name().ttl()));
+        situation.changed().ifPresent(next::addPauses);
         next.failback.window().ifPresent(window -> next.add(window.changesAt(next.now), Duration.ZERO));
         next.add(Situation.nextEnd(situation.spec(), situation.name(), next.now), Duration.ZERO);
         return next.earliest;
@@ -74,10 +72,10 @@ public final class NextMove {
                                         .fills(share, target.situation().now())));
     }
 
-    private void addPauses(Situation.LastChange last, Duration ttl) {
+    private void addPauses(Situation.LastChange last) {
         // A plan counts as just changed only after the moment of its change.
         add(last.at(), Duration.ofNanos(1));
-        add(last.at(), ttl);
+        add(last.at(), Situation.USERS_FOLLOW);
         add(last.at(), Situation.MORE_AFTER);
         add(last.at(), failback.stepEvery());
     }

@@ -57,6 +57,9 @@ public record Situation(
     /** Parts of a move that a limit has shortened are at least this far apart, so that few writes are needed. */
     public static final Duration MORE_AFTER = Duration.ofMinutes(2);
 
+    /** The usual TTL. With the name's own, frequent changes of a name with a long one would hold a return for ever. */
+    static final Duration USERS_FOLLOW = Duration.ofSeconds(30);
+
     /** When the published plan was accepted, and why. */
     public record LastChange(Instant at, Move move) {}
 
@@ -104,11 +107,11 @@ public record Situation(
                 .isPresent();
     }
 
-    /** Whether resolvers may still have the answers from before the last automatic change; for one pause between steps at most. */
+    /** Whether users are still following the last automatic change; for one pause between steps at most. */
     boolean usersStillMoving() {
         return changed.filter(last -> last.move() != Move.OPERATOR
                         && reached(last.at())
-                        && !reached(last.at().plus(name.ttl()))
+                        && !reached(last.at().plus(USERS_FOLLOW))
                         && justStepped(last.at()))
                 .isPresent();
     }

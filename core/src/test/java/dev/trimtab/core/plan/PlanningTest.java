@@ -79,7 +79,7 @@ class PlanningTest {
         two.after(two.situation().failback().holdDown());
         two.says(AF, B, State.UNHEALTHY, 0.9);
 
-        two.after(two.situation().name().ttl());
+        two.after(Situation.USERS_FOLLOW);
         assertThat(two.share(AF, B)).isZero();
         assertThat(two.share(EU, A)).isZero();
 
