@@ -199,7 +199,7 @@ public record BlockedFailover(
             return users.name()
                     .decision()
                     .wanted()
-                    .filter(plan -> !blocker.nothingWorks())
+                    .filter(plan -> !blocker.nothingWorks() && blocker.kind() != Blocker.Kind.PIN)
                     .map(plan -> plan.in(users.region()))
                     .filter(shares -> shares.of(users.cdn()) < users.plannedBp())
                     .map(Shares::toString)

@@ -344,7 +344,8 @@ final class Blockers {
     private Optional<Blocker> heldMove() {
         Decision decision = name.decision();
         if (decision.heldBy().isPresent()) {
-            return decision.heldBy().map(this::rule);
+            return pin().filter(any -> operatorHeld())
+                    .or(() -> decision.heldBy().map(this::rule));
         }
         if (decision.writes()) {
             return Optional.empty();
@@ -502,21 +503,25 @@ final class Blockers {
                 new Remedy.Drain(target, "", Sentence.IF_ANOTHER_WORKS.text()));
     }
 
+    /** A pin that a safety rule holds keeps nobody anywhere, but an older one may. */
     private Optional<Blocker> pin() {
-        return interventions
-                .pinOf(name.spec().name(), region)
-                .filter(pin -> !refused(pin))
+        return (operatorHeld()
+                        ? publishedPin()
+                        : interventions.pinOf(name.spec().name(), region))
                 .map(pin -> new Blocker(Kind.PIN, pin.id(), described(pin), lifted(pin, thenDrain())));
     }
 
-    /** A pin that a safety rule holds keeps nobody anywhere. */
-    private boolean refused(Intervention.Pin pin) {
-        Decision decision = name.decision();
-        return decision.holds()
-                && decision.move() == Move.OPERATOR
-                && decision.current()
-                        .filter(plan -> !plan.in(region).equals(pin.shares()))
-                        .isPresent();
+    private boolean operatorHeld() {
+        return name.decision().holds() && name.decision().move() == Move.OPERATOR;
+    }
+
+    private Optional<Intervention.Pin> publishedPin() {
+        Optional<Shares> published = name.decision().current().map(plan -> plan.in(region));
+        return new Interventions(name.interventions().stream()
+                        .filter(one ->
+                                one instanceof Intervention.Pin pin && published.equals(Optional.of(pin.shares())))
+                        .toList())
+                .pinOf(name.spec().name(), region);
     }
 
     /** In mode observe, the end of an intervention moves nobody by itself. */
