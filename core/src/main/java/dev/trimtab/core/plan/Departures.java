@@ -408,7 +408,9 @@ final class Departures {
     enum Recovered {
         /** All that a failover may use: otherwise other users have to stay on a failing target or a sorry page. */
         ANY,
-        /** Those that have worked for a while, while returns are open. None with manual failback. */
+        /** Those after their hold-down, while returns are open. None with manual failback. */
+        RESTED,
+        /** Also those that have worked for a while. */
         ALLOWED,
         /** The same with manual failback. The approval of a return covers only its steps, so these users need their own. */
         IF_APPROVED
@@ -421,11 +423,14 @@ final class Departures {
         }
         boolean approved =
                 recovered == Recovered.IF_APPROVED || situation.failback().mode() != FailbackSpec.Mode.MANUAL;
-        Predicate<Target> works =
-                to -> to.healthy() || (to.in() && to.edge() && to.returns().withoutErrors());
+        Predicate<Target> works = to -> to.healthy()
+                || (to.in() && to.edge() && to.returns().withoutErrors())
+                || to.returns().reducedForLatency();
         Predicate<Target> mayComeBack = recovered == Recovered.ANY
                 ? this::betterThanFailing
-                : to -> approved && to.returns().open() && (to.rested() || worksAgain(to));
+                : to -> approved
+                        && to.returns().open()
+                        && (to.rested() || (recovered != Recovered.RESTED && worksAgain(to)));
         return ranked(
                 to -> !to.cdn().equals(full)
                         && !to.sorryPage()

@@ -106,9 +106,9 @@ final class GoalMoves {
                 && (excess(fullEdges, same) - excess(fullEdges, plan) >= OVERLOAD_MIN
                         || same.shares().keySet().stream()
                                 .anyMatch(region -> !small(region, same.in(region), plan.in(region), limited)));
-        Plan allowed = relieved(refused, weighted, Recovered.ALLOWED);
+        Plan allowed = withoutOverload(refused, weighted, Recovered.ALLOWED);
         Plan offered = failback.mode() == FailbackSpec.Mode.MANUAL
-                ? same.inWholeParts(relieved(refused, weighted, Recovered.IF_APPROVED))
+                ? same.inWholeParts(withoutOverload(refused, weighted, Recovered.IF_APPROVED))
                 : allowed;
         boolean asks = !worthAWrite.test(allowed) && worthAWrite.test(offered);
         Plan plan = asks ? offered : allowed;
@@ -186,25 +186,27 @@ final class GoalMoves {
     }
 
     /** Targets above their limits give up as many users as they must, as far as others have room for them. */
-    private Plan relieved(Refused refused, Plan plan, Recovered recovered) {
+    private Plan withoutOverload(Refused refused, Plan plan, Recovered recovered) {
         List<CapacityLimits.Limit> exceeded = limits.exceeded(plan);
         Refused full = refused;
         for (CapacityLimits.Limit limit : exceeded) {
             full = full.with(limit);
         }
         Plan best = plan;
-        int enough = 0;
+        int bestPercent = 0;
         // Where one region has no room, the others give up more. The least percentage that does it: by tens, then
         // exactly.
-        for (int more = situation.oneAnswer() ? 100 : 0; more <= 100 && excess(exceeded, best) > 0; more += 10) {
-            Plan next = relieved(full, plan, recovered, more);
+        for (int percent = situation.oneAnswer() ? 100 : 0;
+                percent <= 100 && excess(exceeded, best) > 0;
+                percent += 10) {
+            Plan next = shedding(full, plan, recovered, percent);
             if (excess(exceeded, next) < excess(exceeded, best)) {
                 best = next;
-                enough = more;
+                bestPercent = percent;
             }
         }
-        for (int more = enough - 9; more > 0 && more < enough && !situation.oneAnswer(); more++) {
-            Plan next = relieved(full, plan, recovered, more);
+        for (int percent = bestPercent - 9; percent > 0 && percent < bestPercent && !situation.oneAnswer(); percent++) {
+            Plan next = shedding(full, plan, recovered, percent);
             if (excess(exceeded, next) <= excess(exceeded, best)) {
                 return next;
             }
@@ -214,17 +216,16 @@ final class GoalMoves {
 
     /**
      * In every region, full targets give up their excess and this percentage of their users. Freeing a reserve is not worth
-     * another one's reserve, or users on an origin.
+     * another one's reserve.
      */
-    private Plan relieved(Refused full, Plan plan, Recovered recovered, int more) {
+    private Plan shedding(Refused full, Plan plan, Recovered recovered, int percent) {
         TreeMap<TargetStates.Key, Allocation.Users> leaving = new TreeMap<>();
         for (CapacityLimits.Limit limit : limits.exceeded(plan)) {
-            double part = Math.min(1, limits.excess(limit, plan) + more / 100.0);
+            double part = Math.min(1, limits.excess(limit, plan) + percent / 100.0);
             for (RegionId region : limit.regions()) {
                 List<List<CdnId>> to = Allocation.without(
                         elsewhere(full, region, limit, recovered),
-                        cdn -> limit.allows(plan)
-                                && !situation.target(region, cdn).edge());
+                        cdn -> limit.allows(plan) && onlyForOverload(situation.target(region, cdn)));
                 int users = (int) Math.ceil(plan.in(region).of(limit.cdn()) * part);
                 leaving.merge(
                         new TargetStates.Key(region, limit.cdn()),
@@ -236,6 +237,11 @@ final class GoalMoves {
                 .with(limits.allow(plan) ? CapacityLimits.Use.WITH_RESERVE : situation.use());
         allocation.move(List.copyOf(leaving.values()));
         return allocation.plan();
+    }
+
+    /** Whether a target takes users only of one that is above its limit, not of one that is in its reserve. */
+    private static boolean onlyForOverload(Target to) {
+        return !to.edge() || to.returns().reducedForLatency();
     }
 
     private double excess(List<CapacityLimits.Limit> exceeded, Plan plan) {
@@ -413,7 +419,16 @@ final class GoalMoves {
     // ---- returns
 
     Optional<Proposal> returned(Refused refused) {
-        List<Target> growing = growing(refused);
+        // With manual failback, an approved return waits for the approval of another one only if it needs the room.
+        boolean approvedGoOn = failback.mode() == FailbackSpec.Mode.MANUAL
+                && new GoalMoves(situation, limits, (any, note) -> {})
+                        .returned(refused, Target::returning)
+                        .isPresent();
+        return returned(refused, to -> to.returning() || !approvedGoOn);
+    }
+
+    private Optional<Proposal> returned(Refused refused, Predicate<Target> which) {
+        List<Target> growing = growing(refused, which);
         if (growing.isEmpty()) {
             return Optional.empty();
         }
@@ -421,7 +436,8 @@ final class GoalMoves {
         Plan base = withoutRemoved(refused);
         int allowed =
                 situation.oneAnswer() ? Shares.WHOLE : situation.name().limits().returnPerChangeBp();
-        Plan next = nextStep(base, allowed, growing, refused);
+        ToIntFunction<Target> others = to -> refused.refuses(to) ? 0 : mayGain(to);
+        Plan next = nextStep(base, allowed, growing, others);
         // A CDN in its reserve gets users back only if others leave it, or if the goal needs the reserve.
         for (CapacityLimits.Limit limit : limits.exceeded(base)) {
             List<Target> held = growing.stream()
@@ -430,7 +446,7 @@ final class GoalMoves {
                     .toList();
             double tolerated = Math.max(limit.load(base), limit.load(goal().plan())) + ROUNDING_BP;
             if (!held.isEmpty() && (!limit.allows(base) || limit.load(next) > tolerated)) {
-                return withoutFull(refused, limit, held);
+                return withoutFull(refused, which, limit, held);
             }
         }
         int most = base.moved(next);
@@ -440,10 +456,13 @@ final class GoalMoves {
                 most <= CapacityLimits.TRICKLE_BP ? CapacityLimits.Use.HEADROOM : CapacityLimits.Use.NORMAL);
         // A capacity does not make a step small.
         boolean small = fit.part() < 1 && (situation.oneAnswer() || most * fit.part() < Math.min(MORE_BP, allowed));
-        Optional<CapacityLimits.Limit> full = (begins ? full(base, growing) : Optional.<CapacityLimits.Limit>empty())
+        Optional<CapacityLimits.Limit> full = (begins
+                        ? full(base, growing, none -> 0)
+                                .filter(alone -> full(base, growing, others).isPresent())
+                        : Optional.<CapacityLimits.Limit>empty())
                 .or(() -> fit.by().filter(by -> small));
         if (full.isPresent()) {
-            return withoutFull(refused, full.get(), growing);
+            return withoutFull(refused, which, full.get(), growing);
         }
         Plan plan = base.toward(next, fit.part());
         int waiting = waiting(base);
@@ -463,8 +482,7 @@ final class GoalMoves {
      * Each region takes a whole step. If that would fill a CDN, all regions go the same part of their way instead: such an exchange
      * fits wherever its start and its end do.
      */
-    private Plan nextStep(Plan base, int allowed, List<Target> growing, Refused refused) {
-        ToIntFunction<Target> others = to -> refused.refuses(to) ? 0 : mayGain(to);
+    private Plan nextStep(Plan base, int allowed, List<Target> growing, ToIntFunction<Target> others) {
         Plan each = goal().from(
                         base, allowed, to -> growing.contains(to) ? step(to) : others.applyAsInt(to), Target::usable);
         if (situation.oneAnswer() || part(base, each, CapacityLimits.Use.LASTING) == 1) {
@@ -475,6 +493,7 @@ final class GoalMoves {
                         Shares.WHOLE,
                         to -> growing.contains(to) ? fullBp(to) : others.applyAsInt(to),
                         Target::usable);
+        // Only the goal itself is known to fit.
         if (!end.sameSharesAs(goal().plan())) {
             return each;
         }
@@ -488,17 +507,13 @@ final class GoalMoves {
     }
 
     /** The targets that may take users back now. */
-    private List<Target> growing(Refused refused) {
+    private List<Target> growing(Refused refused, Predicate<Target> which) {
         List<Target> ready = situation.regions().stream()
                 .flatMap(situation::targets)
-                .filter(to -> !refused.refuses(to) && to.returns().mayGrow())
+                .filter(to ->
+                        which.test(to) && !refused.refuses(to) && to.returns().mayGrow())
                 .toList();
         Predicate<Target> room = to -> fullBp(to) > to.heldBp();
-        // With manual failback, a return that an operator approved does not wait for the approval of another one.
-        List<Target> begun = ready.stream().filter(room.and(Target::returning)).toList();
-        if (failback.mode() == FailbackSpec.Mode.MANUAL && !begun.isEmpty()) {
-            return begun;
-        }
         ready.stream()
                 .filter(to -> !room.test(to) && goal().limited() && !complete(to.region(), to.cdn()))
                 .forEach(to -> notes.accept(to.region(), "a return waits until " + to + " has capacity left"));
@@ -514,9 +529,17 @@ final class GoalMoves {
         return Math.min(fullBp(to), first ? failback.firstStepBp() : to.heldBp() + failback.stepMaxBp());
     }
 
-    /** A return begins only if more than its first step has room; otherwise the limit that allows too little. */
-    private Optional<CapacityLimits.Limit> full(Plan base, List<Target> growing) {
-        Plan whole = goal().from(base, Shares.WHOLE, to -> growing.contains(to) ? Shares.WHOLE : 0, Target::usable);
+    /**
+     * A return begins only if more than its first step has room; otherwise the limit that allows too little.
+     *
+     * @param others the largest share of the other targets, which may free room by taking users
+     */
+    private Optional<CapacityLimits.Limit> full(Plan base, List<Target> growing, ToIntFunction<Target> others) {
+        Plan whole = goal().from(
+                        base,
+                        Shares.WHOLE,
+                        to -> growing.contains(to) ? Shares.WHOLE : others.applyAsInt(to),
+                        Target::usable);
         CapacityLimits.Fit fit = limits.fit(base, whole, CapacityLimits.Use.DIRECT);
         return fit.by().filter(by -> base.moved(whole) * fit.part() < MORE_BP);
     }
@@ -534,9 +557,10 @@ final class GoalMoves {
     }
 
     /** The returns without more users for a full target: they may free the room that it needs. */
-    private Optional<Proposal> withoutFull(Refused refused, CapacityLimits.Limit full, List<Target> waiting) {
+    private Optional<Proposal> withoutFull(
+            Refused refused, Predicate<Target> which, CapacityLimits.Limit full, List<Target> waiting) {
         Refused rest = refused.with(full);
-        Optional<Proposal> others = rest.equals(refused) ? Optional.empty() : returned(rest);
+        Optional<Proposal> others = rest.equals(refused) ? Optional.empty() : returned(rest, which);
         Plan after = others.map(Proposal::plan).orElse(situation.published());
         note(
                 waiting.stream().filter(to -> to.shareIn(after) <= to.heldBp()).toList(),

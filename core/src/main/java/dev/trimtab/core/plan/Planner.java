@@ -343,12 +343,12 @@ public final class Planner {
         }
         Plan base = towardsGoal.withoutRemoved(refused);
         CapacityLimits room = limits.and(refused.shortening());
-        Allocation allocation = new Allocation(situation, room, base);
+        Allocation allocation = new Allocation(situation, room, base).with(use(why, leaving));
         // A drain moves users of other regions only where automation may.
         boolean automatic = situation.name().automation() == Automation.AUTO
                 && !situation.frozen(Intervention.Freeze.Scope.EVERYTHING);
         boolean alone = why == Why.RELIEF || (why == Why.OPERATOR && !automatic);
-        Departures.Recovered recovered = why == Why.FAILOVER ? Departures.Recovered.ANY : Departures.Recovered.ALLOWED;
+        Departures.Recovered recovered = why == Why.FAILOVER ? Departures.Recovered.ANY : Departures.Recovered.RESTED;
         List<Allocation.Users> left = alone
                 ? allocation.move(leaving)
                 : overloaded(
@@ -397,6 +397,17 @@ public final class Planner {
                 ? forApproval(base, allocation.plan(), leaving, left)
                 : allocation.plan();
         return Proposal.of(situation, why, base, plan, false).map(moves -> moves.withEarly(early));
+    }
+
+    /** Latency is no reason to fill a reserve: other users would have to free it. */
+    private CapacityLimits.Use use(Why why, List<Allocation.Users> leaving) {
+        boolean forLatency = why == Why.RELIEF
+                && !situation.oneAnswer()
+                && leaving.stream()
+                        .map(users ->
+                                situation.target(users.region(), users.from().orElseThrow()))
+                        .allMatch(from -> from.verdict().slowOnly() && !from.ending());
+        return forLatency ? CapacityLimits.Use.WITH_RESERVE : situation.use();
     }
 
     private void noteRelief(Target from, Plan plan) {

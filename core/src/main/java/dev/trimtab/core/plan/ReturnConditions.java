@@ -214,6 +214,11 @@ final class ReturnConditions {
                         && ((verdict.cause().isEmpty() && !fails(CLEAN_ALPHA)) || TargetComparison.faultOver(verdict)));
     }
 
+    /** Whether part of its users have left an edge, and it is only slow. */
+    boolean reducedForLatency() {
+        return target.edge() && target.state() instanceof TargetState.Eased && !target.ending() && onlySlow();
+    }
+
     /** Whether health and latency of the CDN allow more users. */
     private boolean works() {
         return healthyEnough() && !fails(STEP_ALPHA) && !slow();

@@ -710,7 +710,7 @@ class ExpectedSharesTest {
                 1m slow b 500% *
                 2m demand 150%
                 end 15m
-                """)).isEqualTo(Map.of("a", 4_000, "b", 3_800, "o", 2_200));
+                """)).isEqualTo(Map.of("a", 3_800, "b", 6_200));
     }
 
     @Test
@@ -796,6 +796,78 @@ class ExpectedSharesTest {
                 0s fail a 100% *
                 end 3m
                 """)).contains("the CDNs that work are full").doesNotContain("unpin");
+    }
+
+    @Test
+    void users_leave_many_errors_for_an_edge_with_one_dead_page_of_four() {
+        assertThat(lastShares("""
+                settings default probes=4 networks=5
+                edge a weight=70
+                edge b weight=30
+                0s fail b 100% * only=page1
+                10m fail a 70% *
+                end 12m
+                """)).containsOnlyKeys("b");
+    }
+
+    @Test
+    void an_overloaded_edge_gives_users_back_to_a_slow_one_before_the_origin() {
+        assertThat(lastShares("""
+                edge a weight=50 capacity=80%
+                edge b weight=50
+                origin o capacity=60%
+                1m slow b 300% *
+                10m demand 150%
+                end 20m
+                """)).isEqualTo(Map.of("a", 5_066, "b", 4_934));
+    }
+
+    @Test
+    void a_refused_pin_does_not_hide_the_older_one_that_keeps_users() {
+        assertThat(alarms("""
+                edge a weight=50
+                edge b weight=50
+                edge c weight=10
+                0s pin p1 * a=100% until 30m
+                1m remove c
+                1m pin p2 * a=80%,c=20% until 30m
+                3m fail a 100% *
+                end 5m
+                """)).contains("unpin p1").doesNotContain("Would move");
+    }
+
+    @Test
+    void a_small_region_returns_between_two_edges_without_spare_capacity() {
+        assertThat(Judge.run(CaseText.read("""
+                region default 70%
+                region de 30%
+                edge a weight=50 capacity=50%
+                edge b weight=50 capacity=50%
+                1m fail a 100% de
+                5m fail a 0% de
+                end 55m
+                """)).why())
+                .last()
+                .matches(why -> why.text().endsWith("shares are as planned"));
+    }
+
+    @Test
+    void a_return_is_offered_when_an_approved_one_needs_its_room() {
+        assertThat(Judge.run(CaseText.read("""
+                settings default failback=manual
+                region default 80%
+                region de 15%
+                region us 5%
+                edge a weight=50 capacity=51%
+                edge b weight=50 capacity=51%
+                1m fail a 100% de,us
+                5m fail a 0% de
+                20m fail a 0% us
+                27m approve
+                end 42m
+                """)).why())
+                .last()
+                .matches(why -> why.text().startsWith("AWAIT_APPROVAL RETURN"));
     }
 
     private static String alarms(String text) {
