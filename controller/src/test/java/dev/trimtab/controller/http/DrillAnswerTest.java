@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -45,8 +46,20 @@ class DrillAnswerTest {
                         new Drill.Shadow(www, west, all, FailureClass.STATUS, max),
                         ",'fault':'status','lastsSeconds':600.0"),
                 arguments("tabletop", new Drill.Tabletop(www, west, all, "outage"), ",'incident':'outage'"),
+                arguments(
+                        "real-failover",
+                        new Drill.RealFailover(List.of(www), 1, west, all, List.of(), List.of(), List.of(), "c0"),
+                        ",'names':['www.example.com.'],'namesInAll':1,'exposures':[],'approvedBy':[],"
+                                + "'interventions':[],'configuration':'c0'"),
                 arguments("canary-record", new Drill.CanaryRecord(www, west, all), ""),
                 arguments("access", new Drill.Access(www, west, all, Optional.empty(), max), ",'withinSeconds':600.0"));
+    }
+
+    @Test
+    void each_kind_has_a_row() {
+        assertThat(drills())
+                .extracting(row -> ((Drill) row.get()[1]).kind())
+                .containsExactlyInAnyOrder(Drill.Kind.values());
     }
 
     @ParameterizedTest
