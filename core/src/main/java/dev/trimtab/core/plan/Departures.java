@@ -404,13 +404,13 @@ final class Departures {
 
     // ---- full targets
 
-    /** Which of the healthy edges that users have left may take users of a full target. */
+    /** Which of the edges that users have left may take users of a full target. */
     enum Recovered {
         /** All that a failover may use: otherwise other users have to stay on a failing target or a sorry page. */
         ANY,
-        /** Those after their hold-down, while returns are open. None with manual failback. */
+        /** Those that are only slow or past their hold-down, while returns are open. None with manual failback. */
         RESTED,
-        /** Also those that have worked for a while. */
+        /** Also those in their hold-down that have worked for {@link #JUST_LEFT}. */
         ALLOWED,
         /** The same with manual failback. The approval of a return covers only its steps, so these users need their own. */
         IF_APPROVED
@@ -425,12 +425,15 @@ final class Departures {
                 recovered == Recovered.IF_APPROVED || situation.failback().mode() != FailbackSpec.Mode.MANUAL;
         Predicate<Target> works = to -> to.healthy()
                 || (to.in() && to.edge() && to.returns().withoutErrors())
-                || to.returns().reducedForLatency();
+                || (to.returns().reducedForLatency()
+                        && (recovered == Recovered.ANY || !TargetComparison.hasErrors(to.verdict())));
         Predicate<Target> mayComeBack = recovered == Recovered.ANY
                 ? this::betterThanFailing
                 : to -> approved
                         && to.returns().open()
-                        && (to.rested() || (recovered != Recovered.RESTED && worksAgain(to)));
+                        && (to.rested()
+                                || to.returns().reducedForLatency()
+                                || (recovered != Recovered.RESTED && worksAgain(to)));
         return ranked(
                 to -> !to.cdn().equals(full)
                         && !to.sorryPage()
@@ -461,7 +464,9 @@ final class Departures {
     }
 
     private Optional<Departure> relief(Target from) {
-        if (from.sorryPage() || !(from.ending() || gains(from) || joins(from))) {
+        // Users on an origin need free room more than those of a slow edge.
+        boolean waits = from.returns().reducedForLatency() && situation.originStandsIn(region);
+        if (waits || from.sorryPage() || !(from.ending() || gains(from) || joins(from))) {
             return Optional.empty();
         }
         List<List<CdnId>> to = ranked(

@@ -54,6 +54,11 @@ final class GoalMoves {
         this.notes = notes;
     }
 
+    /** For questions whose answers are not shown. */
+    static GoalMoves withoutNotes(Situation situation) {
+        return new GoalMoves(situation, situation.limits(), (any, note) -> {});
+    }
+
     private GoalShares goal() {
         if (goal == null) {
             goal = GoalShares.of(situation, withoutRemoved(Refused.NOTHING), any -> false);
@@ -241,7 +246,7 @@ final class GoalMoves {
 
     /** Whether a target takes users only of one that is above its limit, not of one that is in its reserve. */
     private static boolean onlyForOverload(Target to) {
-        return !to.edge() || to.returns().reducedForLatency();
+        return !to.edge() || !to.rested();
     }
 
     private double excess(List<CapacityLimits.Limit> exceeded, Plan plan) {
@@ -421,9 +426,7 @@ final class GoalMoves {
     Optional<Proposal> returned(Refused refused) {
         // With manual failback, an approved return waits for the approval of another one only if it needs the room.
         boolean approvedGoOn = failback.mode() == FailbackSpec.Mode.MANUAL
-                && new GoalMoves(situation, limits, (any, note) -> {})
-                        .returned(refused, Target::returning)
-                        .isPresent();
+                && withoutNotes(situation).returned(refused, Target::returning).isPresent();
         return returned(refused, to -> to.returning() || !approvedGoOn);
     }
 
@@ -457,8 +460,7 @@ final class GoalMoves {
         // A capacity does not make a step small.
         boolean small = fit.part() < 1 && (situation.oneAnswer() || most * fit.part() < Math.min(MORE_BP, allowed));
         Optional<CapacityLimits.Limit> full = (begins
-                        ? full(base, growing, none -> 0)
-                                .filter(alone -> full(base, growing, others).isPresent())
+                        ? fullEvenWith(others, base, growing)
                         : Optional.<CapacityLimits.Limit>empty())
                 .or(() -> fit.by().filter(by -> small));
         if (full.isPresent()) {
@@ -530,10 +532,15 @@ final class GoalMoves {
     }
 
     /**
-     * A return begins only if more than its first step has room; otherwise the limit that allows too little.
+     * A return begins only if more than its first step has room, alone or in an exchange; otherwise the limit that allows too little.
      *
      * @param others the largest share of the other targets, which may free room by taking users
      */
+    private Optional<CapacityLimits.Limit> fullEvenWith(ToIntFunction<Target> others, Plan base, List<Target> growing) {
+        return full(base, growing, none -> 0)
+                .filter(alone -> full(base, growing, others).isPresent());
+    }
+
     private Optional<CapacityLimits.Limit> full(Plan base, List<Target> growing, ToIntFunction<Target> others) {
         Plan whole = goal().from(
                         base,

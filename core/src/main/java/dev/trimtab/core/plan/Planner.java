@@ -499,6 +499,10 @@ public final class Planner {
 
     /** Whether a part of a move waits, so that a move that a limit shortens needs few writes. */
     private boolean tooSmall(Why why, Target from, int movedBp) {
+        if (why == Why.RELIEF && from.returns().reducedForLatency()) {
+            // Otherwise these users would go back and forth with every small change of demand.
+            return movedBp < situation.failback().stepMaxBp();
+        }
         boolean continues = from.sorryPage()
                 || from.state() instanceof TargetState.Out
                 || from.state() instanceof TargetState.Drained;

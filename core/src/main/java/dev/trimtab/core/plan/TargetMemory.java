@@ -181,7 +181,7 @@ public final class TargetMemory {
                             situation.assuming(any -> false, this::isStep).after(moves.plan()))
                     .orElse(situation)
                     .withOneAnswer();
-            later = new GoalMoves(after, after.limits(), (any, note) -> {});
+            later = GoalMoves.withoutNotes(after);
         }
         return later.complete(target.region(), target.cdn());
     }

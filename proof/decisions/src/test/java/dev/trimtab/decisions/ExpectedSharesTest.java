@@ -870,6 +870,62 @@ class ExpectedSharesTest {
                 .matches(why -> why.text().startsWith("AWAIT_APPROVAL RETURN"));
     }
 
+    @Test
+    void users_of_a_slow_edge_do_not_follow_small_changes_of_demand() {
+        assertThat(lastShares("""
+                edge a weight=50 capacity=70%
+                edge b weight=50
+                0s demand 101%
+                1m slow b 300% *
+                10m demand 120%
+                15m demand 112%
+                end 25m
+                """)).containsEntry("a", 5_541);
+    }
+
+    @Test
+    void an_overload_goes_to_the_origin_before_a_slow_edge_with_errors() {
+        assertThat(lastShares("""
+                edge a weight=50 capacity=80%
+                edge b weight=50
+                origin o capacity=60%
+                1m slow b 300% *
+                12m fail b 100% * only=network
+                20m demand 150%
+                end 22m
+                """)).containsEntry("b", 2_500).containsKey("o");
+    }
+
+    @Test
+    void free_room_goes_to_users_of_the_origin_before_those_of_a_slow_edge() {
+        assertThat(lastShares("""
+                edge a weight=50 capacity=80%
+                edge b weight=50 capacity=60%
+                origin o capacity=60%
+                1m slow b 300% *
+                10m demand 170%
+                25m demand 130%
+                end 30m
+                """)).containsEntry("o", 625);
+    }
+
+    @Test
+    void a_drain_does_not_push_users_through_a_reserve_into_a_hold_down() {
+        assertThat(Judge.run(CaseText.read("""
+                region default 40%
+                region de 60%
+                edge a weight=50
+                edge b weight=10 capacity=80%
+                0s demand 101%
+                10m fail a 100% default
+                11m fail a 0% default
+                18m drain d2 a de until 2h
+                end 30m
+                """)).why())
+                .filteredOn(why -> why.t() >= 1080 && why.text().startsWith("WRITE"))
+                .hasSize(1);
+    }
+
     private static String alarms(String text) {
         return Judge.run(CaseText.read("region default 100%\n" + text)).alarms().toString();
     }
