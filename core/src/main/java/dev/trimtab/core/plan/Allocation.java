@@ -164,6 +164,7 @@ final class Allocation {
                         region, Optional.of(limit.cdn()), heldBp(region, limit.cdn()), others.apply(region, limit)))
                 .map(users -> limit.origin() ? users : users.avoiding(waiting))
                 .filter(users -> !users.to().isEmpty())
+                .map(this::keepingAnEdge)
                 .toList();
         List<Users> following = limit.origin()
                 ? waiting.stream().map(users -> users.last(limit.cdn())).toList()
@@ -198,6 +199,15 @@ final class Allocation {
             full.addAll(room.full);
         }
         return best;
+    }
+
+    /** A few users stay on an edge if the others can only go to an origin. Otherwise the rule {@code live-edge} could hold all moves. */
+    private Users keepingAnEdge(Users users) {
+        Predicate<CdnId> edge = cdn -> situation.target(users.region(), cdn).edge();
+        boolean onlyToOrigins = without(users.to(), edge.negate()).isEmpty();
+        return onlyToOrigins && edge.test(users.from().orElseThrow())
+                ? users.left(Math.max(0, users.bp() - CapacityLimits.TRICKLE_BP))
+                : users;
     }
 
     /** Tenths of the movable load, which leave some room to spare. Then an even exchange, which fits even if all limits are reached. */

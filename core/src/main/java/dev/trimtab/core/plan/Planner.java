@@ -355,7 +355,10 @@ public final class Planner {
                         why,
                         allocation,
                         allocation.moveWithRoom(
-                                leaving, (region, limit) -> towardsGoal.elsewhere(refused, region, limit, recovered)));
+                                leaving,
+                                (region, limit) -> refused.refuses(situation.target(region, limit.cdn()))
+                                        ? List.of()
+                                        : towardsGoal.elsewhere(refused, region, limit, recovered)));
         if (why != Why.RELIEF
                 && !situation.oneAnswer()
                 && !left.isEmpty()
