@@ -15,6 +15,7 @@ import dev.trimtab.core.records.Generation;
 import dev.trimtab.core.records.Publication;
 import dev.trimtab.core.records.RecordSet;
 import dev.trimtab.core.records.Snapshot;
+import dev.trimtab.core.safety.Decider;
 import dev.trimtab.core.spec.Automation;
 import dev.trimtab.core.spec.CdnKind;
 import dev.trimtab.core.spec.CdnSpec;
@@ -191,7 +192,7 @@ final class PlanTakeover {
             Instant since,
             TargetStates states,
             StepInput input) {
-        /** Whether a target would gain users although it got worse, or lose them for a reason that has passed. */
+        /** Whether a target would gain users although it got worse, or lose them for a reason that has passed or is frozen. */
         boolean outdated() {
             boolean urgent = accepted.move() == Move.ESCAPE || accepted.move() == Move.OPERATOR;
             List<Verdict> losers = verdicts().filter(one -> gainedBp(one) < 0).toList();
@@ -202,8 +203,16 @@ final class PlanTakeover {
                     accepted.move() == Move.OPERATOR && losers.stream().noneMatch(this::commanded);
             return (urgent && !wanted)
                     || commandEnded
+                    || frozen()
                     || losers.stream().anyMatch(this::recovered)
                     || verdicts().anyMatch(one -> gainedBp(one) > 0 && worsened(one));
+        }
+
+        /** Whether a freeze holds these automatic changes. They would otherwise travel with the next write that it allows. */
+        private boolean frozen() {
+            return accepted.move() != Move.OPERATOR
+                    && accepted.move() != Move.FIRST
+                    && Decider.frozen(input.name(), Optional.of(served), accepted.move(), input.interventions());
         }
 
         /**

@@ -527,7 +527,9 @@ final class GoalMoves {
         if (situation.oneAnswer()) {
             return Shares.WHOLE;
         }
-        boolean first = to.state() instanceof TargetState.Out && to.heldBp() < failback.firstStepBp();
+        // A returning target has no users if its first step was withdrawn.
+        boolean first = (to.state() instanceof TargetState.Out && to.heldBp() < failback.firstStepBp())
+                || (to.returning() && to.heldBp() == 0);
         return Math.min(fullBp(to), first ? failback.firstStepBp() : to.heldBp() + failback.stepMaxBp());
     }
 
