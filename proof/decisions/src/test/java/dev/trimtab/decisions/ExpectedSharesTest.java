@@ -926,6 +926,20 @@ class ExpectedSharesTest {
                 .hasSize(1);
     }
 
+    @Test
+    void the_end_of_an_even_pin_does_not_change_a_single_answer() {
+        assertThat(Judge.run(CaseText.read("""
+                region default 100%
+                edge a weight=50
+                edge b weight=100
+                provider dns1 rfc2136
+                1m pin p1 default a=50%,b=50% until 3m
+                end 6m
+                """)).shares())
+                .singleElement()
+                .satisfies(answer -> assertThat(answer.bp()).containsOnlyKeys("b"));
+    }
+
     private static String alarms(String text) {
         return Judge.run(CaseText.read("region default 100%\n" + text)).alarms().toString();
     }
