@@ -160,10 +160,25 @@ final class PlanTakeover {
         Generation generation = memory.generation().next(input.fence().get());
         return state.with(new PlanStore.Memory(
                 Optional.of(new Publication(served, generation, Move.REBALANCE, input.now())),
-                memory.targetStates(),
+                stillReturning(memory.targetStates(), accepted, served),
                 // The withdrawn plans have changed nothing, so they do not count for the changes of the hour.
                 memory.changes().stream().filter(since::isAfter).toList(),
                 memory.drift()));
+    }
+
+    /** A return whose last step is withdrawn is not complete. As a rebalancing, that step would ignore the window for returns. */
+    private static TargetStates stillReturning(TargetStates known, Publication withdrawn, Plan served) {
+        TreeMap<TargetStates.Key, StateWithRelapses> states = new TreeMap<>(known.byRegionAndCdn());
+        states.replaceAll((key, standing) -> {
+            int share = served.in(key.region()).of(key.cdn());
+            boolean completed = withdrawn.move() == Move.RETURN
+                    && standing.state() instanceof TargetState.In
+                    && withdrawn.plan().in(key.region()).of(key.cdn()) > share;
+            return completed
+                    ? standing.with(new TargetState.Returning(share, withdrawn.at(), withdrawn.at()))
+                    : standing;
+        });
+        return new TargetStates(states);
     }
 
     /** Whether a plan only restores the served shares. Unlike a real rebalancing, it is not among the changes of the hour. */
@@ -208,10 +223,15 @@ final class PlanTakeover {
                     || verdicts().anyMatch(one -> gainedBp(one) > 0 && worsened(one));
         }
 
-        /** Whether a freeze holds these automatic changes. They would otherwise travel with the next write that it allows. */
+        /** Whether a freeze holds these changes. They would otherwise travel with the next write that it allows. */
         private boolean frozen() {
-            return accepted.move() != Move.OPERATOR
-                    && accepted.move() != Move.FIRST
+            boolean plannedAgain = switch (accepted.move()) {
+                case RETURN, REBALANCE -> true;
+                // An approved failover would lose its approval.
+                case ESCAPE -> input.name().automation() == Automation.AUTO;
+                case FIRST, OPERATOR -> false;
+            };
+            return plannedAgain
                     && Decider.frozen(input.name(), Optional.of(served), accepted.move(), input.interventions());
         }
 

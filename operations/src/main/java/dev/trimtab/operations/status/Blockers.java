@@ -492,7 +492,8 @@ final class Blockers {
         Planner.Failover failover = Planner.Failover.of(name.situation(round), region, target);
         List<CdnId> full = usable.stream().filter(failover.to()::contains).toList();
         if (!full.isEmpty()) {
-            return capacity(full);
+            // A decision that writes an operator's move does not show the failover that a freeze holds.
+            return freeze().filter(any -> name.decision().writes()).orElseGet(() -> capacity(full));
         }
         return new Blocker(
                 Kind.NO_PROVEN_DESTINATION,

@@ -940,6 +940,35 @@ class ExpectedSharesTest {
                 .satisfies(answer -> assertThat(answer.bp()).containsOnlyKeys("b"));
     }
 
+    @Test
+    void an_approved_failover_is_written_after_a_short_freeze() {
+        assertThat(lastShares("""
+                edge a weight=10
+                edge b weight=10
+                edge c weight=10
+                0s automation recommend
+                50s api dns1 fails
+                1m fail b 100% *
+                1m30s approve
+                2m freeze f everything until 3m
+                3m api dns1 works
+                end 5m
+                """)).containsOnlyKeys("a", "c");
+    }
+
+    @Test
+    void a_drain_during_a_freeze_raises_no_alarm_about_capacity() {
+        assertThat(alarms("""
+                edge a weight=10
+                edge b weight=10
+                edge c weight=10
+                0s freeze f everything until 10m
+                1m fail b 100% *
+                2m drain d c * until 10m
+                end 3m
+                """)).contains("unfreeze f").doesNotContain("are full");
+    }
+
     private static String alarms(String text) {
         return Judge.run(CaseText.read("region default 100%\n" + text)).alarms().toString();
     }
