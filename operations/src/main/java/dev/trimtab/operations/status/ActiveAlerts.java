@@ -473,7 +473,8 @@ public final class ActiveAlerts {
         String reason = Phrases.reason(records);
         Remedy help = new Remedy.Runbook("foreign-change", Sentence.STOP_WRITER.text());
         String until = "";
-        if (since.isPresent() && written.stream().allMatch(name -> is(name, view -> restored(view, provider)))) {
+        if (since.isPresent()
+                && written.stream().allMatch(name -> is(name, view -> restored(view, provider, since.get())))) {
             reason = Sentence.RESTORED.with("since", Times.of(since.get(), round.at()));
             help = new Remedy.Advice(Sentence.RELEASE_FIRST.with("name", first));
             until = cachedUntil(provider, written)
@@ -517,10 +518,12 @@ public final class ActiveAlerts {
         return Optional.ofNullable(round.names().get(name)).filter(so).isPresent();
     }
 
-    /** Whether the provider holds our records of the name again. */
-    private static boolean restored(NameView name, String provider) {
+    /** Whether the provider holds our records of the name again. The view may be older than the event about the change. */
+    private static boolean restored(NameView name, String provider, Instant changed) {
         return name.syncStatuses().values().stream()
-                .anyMatch(status -> status.provider().value().equals(provider) && status.inSync());
+                .anyMatch(status -> status.provider().value().equals(provider)
+                        && status.inSync()
+                        && !status.acceptedAt().isBefore(changed));
     }
 
     private static boolean obstructed(NameView name, String provider) {
