@@ -86,9 +86,11 @@ class LoopSwitchesTest {
                         Intervention.Freeze.Scope.RETURNS,
                         new Intervention.Claim(
                                 "ann", "a release", one.now, one.now.plus(Duration.ofHours(1)), new TreeSet<>())));
+        var failover = one.view().publication();
         one.repair(A);
         one.run(Duration.ofSeconds(40));
 
+        assertThat(one.view().publication()).isEqualTo(failover);
         assertThat(one.published().of(A)).isZero();
         assertThat(one.view().targetStates().of(RegionId.DEFAULT, A).state()).isInstanceOf(TargetState.Out.class);
     }
