@@ -474,6 +474,16 @@ class ActiveAlertsTest {
     }
 
     @Test
+    void records_are_not_called_restored_before_they_were_written_again() {
+        run(Duration.ofMinutes(1));
+        world.events.add(Event.of(Event.Type.DRIFT, world.now, WWW, "dns: another writer changed our records")
+                .with("provider", "dns"));
+
+        assertThat(world.view().syncStatuses().get(World.DNS).inSync()).isTrue();
+        assertThat(seen().lasting().get("external-change/dns").sentence()).doesNotContain("restored");
+    }
+
+    @Test
     void foreign_records_of_an_observed_name_give_no_notification() {
         run(Duration.ofMinutes(1));
         world.configure(Automation.OBSERVE);
