@@ -227,8 +227,9 @@ final class PlanTakeover {
         private boolean frozen() {
             boolean plannedAgain = switch (accepted.move()) {
                 case RETURN, REBALANCE -> true;
-                // An approved failover would lose its approval.
-                case ESCAPE -> input.name().automation() == Automation.AUTO;
+                // An approved failover would lose its approval, so it waits unless a drain or pin may be written.
+                case ESCAPE ->
+                    input.name().automation() == Automation.AUTO || operators().changeSharesOf(served.name());
                 case FIRST, OPERATOR -> false;
             };
             return plannedAgain
