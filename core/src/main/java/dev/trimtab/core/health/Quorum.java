@@ -50,7 +50,8 @@ record Quorum(Verdict.State state, int reporting, int agreeing, Supplier<String>
                     Verdict.State.UNKNOWN,
                     reporting,
                     reporting,
-                    () -> reporting + " networks have a result, " + quorum.reporting() + " needed for a quorum");
+                    () -> reporting + (reporting == 1 ? " network has" : " networks have") + " a result, "
+                            + quorum.reporting() + " needed for a quorum");
         }
         if (unhealthy >= quorum.networks() && atLeastHalf(unhealthy, reporting)) {
             return new Quorum(
@@ -73,8 +74,8 @@ record Quorum(Verdict.State state, int reporting, int agreeing, Supplier<String>
                 Verdict.State.UNKNOWN,
                 reporting,
                 Math.max(unhealthy, usable),
-                () -> unhealthy + " networks report unhealthy and " + usable + " that it works, " + quorum.networks()
-                        + " must agree for a quorum");
+                () -> unhealthy + " of " + reporting + " networks report unhealthy and " + usable + " that it works, "
+                        + quorum.networks() + " must agree for a quorum");
     }
 
     private static boolean atLeastHalf(int networks, int reporting) {

@@ -156,6 +156,9 @@ public sealed interface Intervention {
             boolean lastResort,
             Claim claim)
             implements Intervention {
+        /** The name of the safety rule that keeps a working edge in every region. */
+        public static final String LIVE_EDGE = "live-edge";
+
         /** A drain without last resort: the CDN gets no users even when all other targets fail. */
         public Drain(String id, CdnId cdn, SortedSet<SteeredName> names, SortedSet<RegionId> regions, Claim claim) {
             this(id, cdn, names, regions, false, claim);
@@ -169,6 +172,11 @@ public sealed interface Intervention {
         @Override
         public boolean concerns(SteeredName name) {
             return names.isEmpty() || names.contains(name);
+        }
+
+        /** Whether the operator accepts that no other edge is known to work. */
+        public boolean overridesLiveEdge() {
+            return claim.overridesRules().contains(LIVE_EDGE);
         }
 
         public boolean covers(SteeredName name, RegionId region, CdnId other) {

@@ -39,7 +39,7 @@ final class Departures {
     private static final Duration ERRORS_CACHED = Duration.ofMinutes(1);
 
     /** Below this failure ratio the real page serves users better than a sorry page. */
-    private static final double NEARLY_ALL = 0.9;
+    static final double NEARLY_ALL = 0.9;
 
     /** Users leave a sorry page only for a target that answers most requests. */
     private static final double HALF = 0.5;
@@ -334,7 +334,7 @@ final class Departures {
                 .anyMatch(from -> targets().anyMatch(to -> TargetComparison.unproven(from.verdict(), to.verdict())));
     }
 
-    // ---- drains, and CDNs that are no longer targets
+    // ---- drains
 
     /** Users of drained targets. A drain needs no quorum, but no users are sent to a target that is known to fail. */
     List<Departure> drains() {
@@ -345,61 +345,22 @@ final class Departures {
                 .flatMap(drain -> leave(
                         from,
                         from.heldBp(),
-                        ranked(to -> withoutProbes(to) && !awaitsVerdict(drain, to) && (to.edge() || !edgesOnly)),
+                        ranked(to -> !to.sorryPage()
+                                && !to.unhealthy()
+                                && !awaitsVerdict(drain, to)
+                                && (to.edge() || !edgesOnly)),
                         () -> Optional.of(from + " is drained, but keeps " + Shares.percent(from.heldBp())
                                 + ": no other target may take users"))));
     }
 
     /**
-     * Whether a drain waits for the verdict on a target, which has been UNKNOWN only since the drain began. The target may be new, or
-     * its fault may be the reason why the users are still here.
+     * Whether a drain waits for the verdict on a target. One that has been UNKNOWN only since the drain began may be new, or its
+     * fault may be the reason why the users are still here. One that failed when it last had a verdict needs an override.
      */
     private static boolean awaitsVerdict(Intervention.Drain drain, Target to) {
-        return to.is(Verdict.State.UNKNOWN)
-                && to.verdict().since().isAfter(drain.claim().since());
-    }
-
-    /** Whether a target may take users whom an operator or a new configuration moves. */
-    private static boolean withoutProbes(Target to) {
-        return !to.sorryPage() && !to.unhealthy();
-    }
-
-    /**
-     * Targets for the users of a CDN that is no longer a target: those known to work, first the ones after their
-     * hold-down, and a sorry page if no edge does. Empty when all of them fail or are drained.
-     */
-    List<List<CdnId>> forRemoved() {
-        Predicate<Target> works = to -> !to.sorryPage() && to.usable();
-        List<List<CdnId>> to = new ArrayList<>(ranked(works.and(Target::rested)));
-        to.addAll(ranked(works.and(other -> !other.rested())));
-        if (to.isEmpty()) {
-            to.addAll(ranked(Departures::withoutProbes));
-        }
-        // Otherwise all of them would go to an origin, whatever it can carry.
-        if (!to.isEmpty() && flat(to).noneMatch(Target::edge)) {
-            to.addAll(ranked(Target::sorryPage));
-        }
-        return to;
-    }
-
-    /** Whether a target that may take users is neither UNHEALTHY nor ORIGIN_FAULT. */
-    boolean anyMayWork() {
-        return !ranked(to -> !to.sorryPage() && !to.verdict().state().fails()).isEmpty();
-    }
-
-    /**
-     * Targets for users who must go somewhere although every target fails: the sorry pages if the newest probes of all
-     * others failed, too. An origin with a veto or a closed gate gets them only if the name has nothing else.
-     */
-    List<CdnId> whenAllFail() {
-        boolean dead = situation
-                .probed(region)
-                .map(Target::verdict)
-                .allMatch(verdict ->
-                        verdict.state().fails() && verdict.evidence().last().ratio() >= NEARLY_ALL);
-        List<CdnId> pages = cdns(page -> dead && page.sorryPage());
-        List<CdnId> open = cdns(to -> !to.sorryPage() && to.barred().isEmpty());
-        return !pages.isEmpty() ? pages : open.isEmpty() ? cdns(to -> !to.sorryPage()) : open;
+        return (to.is(Verdict.State.UNKNOWN)
+                        && to.verdict().since().isAfter(drain.claim().since()))
+                || (to.mayStillFail() && !drain.overridesLiveEdge());
     }
 
     // ---- full targets
@@ -570,6 +531,7 @@ final class Departures {
         ORIGIN,
         /** An edge that users have left and that is not healthy, or one that ends or is drained. */
         DOUBTFUL,
+        MAY_STILL_FAIL,
         SORRY_PAGE
     }
 
@@ -600,6 +562,9 @@ final class Departures {
     }
 
     private static Rank rank(Target to, boolean in) {
+        if (to.mayStillFail()) {
+            return Rank.MAY_STILL_FAIL;
+        }
         if (to.drained() || (to.edge() && to.ending())) {
             return Rank.DOUBTFUL;
         }
@@ -632,10 +597,6 @@ final class Departures {
 
     private Stream<Target> targets() {
         return situation.targets(region);
-    }
-
-    private List<CdnId> cdns(Predicate<Target> which) {
-        return targets().filter(which).map(Target::cdn).toList();
     }
 
     private Stream<Target> flat(List<List<CdnId>> groups) {

@@ -1,7 +1,5 @@
 package dev.trimtab.core.plan;
 
-import dev.trimtab.core.gate.OriginGate;
-import dev.trimtab.core.health.Verdict;
 import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.name.Shares;
@@ -11,7 +9,6 @@ import dev.trimtab.core.plan.Planner.Proposal;
 import dev.trimtab.core.plan.Planner.Refused;
 import dev.trimtab.core.spec.FailbackSpec;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -19,11 +16,12 @@ import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Moves towards the {@link GoalShares} that are not urgent: for new weights and limits, returns, and users of CDNs that are no
- * longer targets. Small ones wait, so that few writes are needed.
+ * Moves towards the {@link GoalShares} that are not urgent: for new weights and limits, and returns.
+ * Small ones wait, so that few writes are needed.
  */
 final class GoalMoves {
     /** A return that a limit shortens waits for room for this much. */
@@ -38,12 +36,13 @@ final class GoalMoves {
     /** Differences by rounding are no reason for a write. */
     private static final int ROUNDING_BP = 10;
 
-    private static final String ASKS_FIRST = ", waiting for an operator's approval to begin (failback mode manual)";
+    private static final String ASKS_FIRST = ", only with an operator's approval (failback mode manual)";
 
     private final Situation situation;
     private final CapacityLimits limits;
     private final FailbackSpec failback;
     private final BiConsumer<RegionId, String> notes;
+    private final RemovedCdns removed;
     private @Nullable GoalShares goal;
 
     /** @param notes told what limits or delays the moves */
@@ -52,6 +51,7 @@ final class GoalMoves {
         this.limits = limits;
         this.failback = situation.failback();
         this.notes = notes;
+        this.removed = new RemovedCdns(situation, limits, notes);
     }
 
     /** For questions whose answers are not shown. */
@@ -61,7 +61,7 @@ final class GoalMoves {
 
     private GoalShares goal() {
         if (goal == null) {
-            goal = GoalShares.of(situation, withoutRemoved(Refused.NOTHING), any -> false);
+            goal = GoalShares.of(situation, removed.emptied(Refused.NOTHING), any -> false);
         }
         return goal;
     }
@@ -81,13 +81,8 @@ final class GoalMoves {
 
     Optional<Proposal> rebalanced(Refused refused) {
         Plan same = situation.published();
-        Plan without = withoutRemoved(refused);
-        if (!without.sameSharesAs(same)) {
-            // If a rule holds their move to targets that work, they are better off where they are than on a sorry page.
-            boolean toSorryPage = !refused.equals(Refused.NOTHING)
-                    && situation.allTargets().stream()
-                            .anyMatch(to -> to.sorryPage() && to.shareIn(without) > to.heldBp());
-            return toSorryPage ? Optional.empty() : removed(same, without);
+        if (removed.haveUsers()) {
+            return removed.leave(refused);
         }
         boolean returning = returning();
         ToIntFunction<Target> most = to -> refused.refuses(to) || returning ? 0 : mayGain(to);
@@ -113,7 +108,7 @@ final class GoalMoves {
                                 .anyMatch(region -> !small(region, same.in(region), plan.in(region), limited)));
         Plan allowed = withoutOverload(refused, weighted, Recovered.ALLOWED);
         Plan offered = failback.mode() == FailbackSpec.Mode.MANUAL
-                ? same.inWholeParts(withoutOverload(refused, weighted, Recovered.IF_APPROVED))
+                ? forApproval(same, withoutOverload(refused, weighted, Recovered.IF_APPROVED))
                 : allowed;
         boolean asks = !worthAWrite.test(allowed) && worthAWrite.test(offered);
         Plan plan = asks ? offered : allowed;
@@ -133,6 +128,18 @@ final class GoalMoves {
             }
         }
         return worthAWrite.test(plan) ? Proposal.of(situation, Why.REBALANCE, same, plan, asks) : Optional.empty();
+    }
+
+    /** A move in the largest whole parts that end the overload of edges. The load of an origin changes too often for small parts. */
+    private Plan forApproval(Plan same, Plan exact) {
+        List<CapacityLimits.Limit> relieved = limits.exceeded(same).stream()
+                .filter(limit -> !limit.origin() && limit.allows(exact))
+                .toList();
+        return Stream.of(MORE_BP, CHANGE_MIN_BP, CapacityLimits.TRICKLE_BP)
+                .map(partBp -> same.inWholeParts(exact, partBp))
+                .filter(plan -> relieved.stream().allMatch(limit -> limit.allows(plan)))
+                .findFirst()
+                .orElse(exact);
     }
 
     /**
@@ -312,115 +319,6 @@ final class GoalMoves {
                 && situation.targets(region).anyMatch(Target::standsIn);
     }
 
-    // ---- CDNs that are no longer targets
-
-    /**
-     * The published shares, in which users of CDNs that are no longer targets go to others. No plan can contain such a CDN, so
-     * these users go with the next write of the name.
-     */
-    Plan withoutRemoved(Refused refused) {
-        Plan current = situation.published();
-        List<Allocation.Users> all = new ArrayList<>();
-        current.shares()
-                .forEach((region, shares) -> situation
-                        .removed(shares)
-                        .forEach(cdn -> all.add(new Allocation.Users(
-                                region, Optional.of(cdn), shares.of(cdn), forRemoved(region, refused)))));
-        if (all.isEmpty()) {
-            return current;
-        }
-        Allocation allocation = new Allocation(situation, limits, current);
-        List<Allocation.Users> left =
-                allocation.moveWithRoom(all, (region, limit) -> elsewhere(refused, region, limit, Recovered.ALLOWED));
-        // Cold caches load an origin for some time. That is better than a CDN without capacity.
-        Allocation direct = allocation.with(CapacityLimits.Use.DIRECT);
-        direct.force(direct.move(left), new TreeMap<>());
-        return direct.plan();
-    }
-
-    /** These users cannot stay. So a target or region that is refused still comes before targets that fail. */
-    private List<List<CdnId>> forRemoved(RegionId region, Refused refused) {
-        Departures all = new Departures(situation, region, Refused.NOTHING);
-        List<List<CdnId>> allowed = new Departures(situation, region, refused).forRemoved();
-        List<List<CdnId>> to = allowed.isEmpty() ? all.forRemoved() : allowed;
-        return to.isEmpty() ? List.of(all.whenAllFail()) : to;
-    }
-
-    /**
-     * Whether users of a CDN that is no longer a target have no other one that works. Any write would send them to a failing
-     * target, so only failovers and operators may write.
-     */
-    boolean removedIsLast() {
-        List<RegionId> regions = situation.regions().stream()
-                .filter(region -> !situation
-                        .removed(situation.current().orElseThrow().in(region))
-                        .isEmpty())
-                .filter(region ->
-                        !withoutReports(region) && !new Departures(situation, region, Refused.NOTHING).anyMayWork())
-                .toList();
-        regions.forEach(region -> noteRemoved(situation.published(), region, "until another target works"));
-        return !regions.isEmpty();
-    }
-
-    /**
-     * The users of CDNs that are no longer targets leave when all others have been probed and have capacity. A region without any
-     * reports does not delay this, nor does capacity that will never be there.
-     */
-    private Optional<Proposal> removed(Plan same, Plan without) {
-        boolean allSilent = situation.regions().stream().allMatch(this::withoutReports);
-        boolean waits = false;
-        for (RegionId region : situation.regions()) {
-            if (withoutReports(region) && !allSilent) {
-                continue;
-            }
-            Optional<Target> unknown = situation.withoutVerdict(region);
-            unknown.ifPresent(target -> noteRemoved(same, region, "until " + target + " has a verdict"));
-            waits |= unknown.isPresent();
-        }
-        if (waits) {
-            return Optional.empty();
-        }
-        boolean fits = part(same, without, situation.use()) == 1;
-        if (!fits
-                && situation.regions().stream().anyMatch(this::hasTrouble)
-                && GoalShares.repaired(gatesMayOpen() ? situation.withOpenGates() : situation, without)
-                        .enough()) {
-            situation.regions().forEach(region -> noteRemoved(same, region, "until the others have capacity for it"));
-            return Optional.empty();
-        }
-        String atOnce = fits || situation.oneAnswer()
-                ? ""
-                : ", so all its users leave at once: with weight 0, they would leave as limits allow";
-        same.shares()
-                .forEach((region, shares) -> situation
-                        .removed(shares)
-                        .forEach(cdn -> notes.accept(region, cdn + " is no longer a target" + atOnce)));
-        return Proposal.of(situation, Why.REBALANCE, same, without, false);
-    }
-
-    /** Whether there may be more room later. */
-    private boolean hasTrouble(RegionId region) {
-        return situation.probed(region).anyMatch(target -> !target.healthy() || !target.rested() || target.drained());
-    }
-
-    private void noteRemoved(Plan same, RegionId region, String until) {
-        List<CdnId> removed = situation.removed(same.in(region));
-        notes.accept(
-                region,
-                (removed.isEmpty() ? "waiting " : removed.getFirst() + " is no longer a target, but keeps its share ")
-                        + until);
-    }
-
-    private boolean withoutReports(RegionId region) {
-        return situation.probed(region).allMatch(target -> target.is(Verdict.State.UNKNOWN));
-    }
-
-    private boolean gatesMayOpen() {
-        return situation.gates().values().stream()
-                .noneMatch(gate -> gate instanceof OriginGate.Closed closed
-                        && closed.refusal().isPresent());
-    }
-
     // ---- returns
 
     Optional<Proposal> returned(Refused refused) {
@@ -436,7 +334,7 @@ final class GoalMoves {
             return Optional.empty();
         }
         boolean begins = !growing.stream().allMatch(Target::returning);
-        Plan base = withoutRemoved(refused);
+        Plan base = removed.emptied(refused);
         int allowed =
                 situation.oneAnswer() ? Shares.WHOLE : situation.name().limits().returnPerChangeBp();
         ToIntFunction<Target> others = to -> refused.refuses(to) ? 0 : mayGain(to);

@@ -89,12 +89,12 @@ public record Plan(SteeredName name, SortedMap<RegionId, Shares> shares, SortedM
     }
 
     /**
-     * The way to another plan, shortened to whole parts of 5 points. An operator approves exact shares, so these must not change
+     * The way to another plan, shortened to whole parts. An operator approves exact shares, so these must not change
      * with every reading of the demand, or while a cache warms up.
      */
-    Plan inWholeParts(Plan to) {
+    Plan inWholeParts(Plan to, int partBp) {
         int moved = moved(to);
-        return moved == 0 ? to : toward(to, (double) (moved / GoalMoves.MORE_BP * GoalMoves.MORE_BP) / moved);
+        return moved == 0 ? to : toward(to, (double) (moved / partBp * partBp) / moved);
     }
 
     public boolean sameSharesAs(Plan other) {

@@ -44,6 +44,7 @@ public final class Planner {
 
     private final CapacityLimits limits;
     private final GoalMoves towardsGoal;
+    private final RemovedCdns removed;
     private final SortedMap<RegionId, List<String>> notes = new TreeMap<>();
 
     public Planner(Situation given) {
@@ -51,6 +52,7 @@ public final class Planner {
         this.situation = given.withOneAnswer();
         this.limits = situation.limits();
         this.towardsGoal = new GoalMoves(situation, limits, this::note);
+        this.removed = new RemovedCdns(situation, limits, this::note);
     }
 
     /**
@@ -210,6 +212,9 @@ public final class Planner {
      */
     public record Failover(List<CdnId> to, Optional<String> stays) {
         public static Failover of(Situation situation, RegionId region, CdnId from) {
+            if (situation.name().target(from).isEmpty()) {
+                return RemovedCdns.failover(situation, region);
+            }
             return new Departures(situation, region, Refused.NOTHING)
                     .failovers().stream()
                             .filter(departure -> departure.users().from().equals(Optional.of(from)))
@@ -229,7 +234,7 @@ public final class Planner {
         if ((why == Why.FIRST) != situation.current().isEmpty()) {
             return Optional.empty();
         }
-        if (CAN_WAIT.contains(why) && towardsGoal.removedIsLast()) {
+        if (CAN_WAIT.contains(why) && removed.lastThatWork()) {
             return Optional.empty();
         }
         Optional<Proposal> proposed = switch (why) {
@@ -341,7 +346,7 @@ public final class Planner {
         if (leaving.isEmpty()) {
             return Optional.empty();
         }
-        Plan base = towardsGoal.withoutRemoved(refused);
+        Plan base = removed.emptied(refused);
         CapacityLimits room = limits.and(refused.shortening());
         Allocation allocation = new Allocation(situation, room, base).with(use(why, leaving));
         // A drain moves users of other regions only where automation may.
@@ -479,7 +484,7 @@ public final class Planner {
         boolean fits = limits.fit(CapacityLimits.basisPoints(base), CapacityLimits.basisPoints(whole), situation.use())
                         .part()
                 == 1;
-        return (fits ? whole : base).inWholeParts(plan);
+        return (fits ? whole : base).inWholeParts(plan, GoalMoves.MORE_BP);
     }
 
     /** Where all users move or none, a working edge with too little capacity is better than a dead one. */
@@ -516,7 +521,7 @@ public final class Planner {
 
     private Optional<Proposal> operators(Refused refused) {
         Optional<Proposal> drained = leave(Why.OPERATOR, refused, Departures::drains);
-        Plan base = towardsGoal.withoutRemoved(refused);
+        Plan base = removed.emptied(refused);
         TreeMap<RegionId, Shares> shares =
                 new TreeMap<>(drained.map(Proposal::plan).orElse(base).shares());
         for (RegionId region : situation.regions()) {

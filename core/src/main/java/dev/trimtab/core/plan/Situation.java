@@ -306,18 +306,6 @@ public record Situation(
         return standing.with(standing.state().out().orElse(rested));
     }
 
-    /**
-     * Whether users left a target because it failed, and its verdict got lost after an operator's command: in a restart, or because
-     * the vantages are silent. It may still be dead, and the operator could not know that probes would not tell.
-     */
-    public boolean mayStillFail(RegionId region, CdnId cdn, Intervention command) {
-        Target target = target(region, cdn);
-        return target.is(Verdict.State.UNKNOWN)
-                && target.verdict().since().isAfter(command.claim().since())
-                && target.state() instanceof TargetState.Out
-                && target.standing().afterFault();
-    }
-
     Optional<Intervention.Pin> pin(RegionId region) {
         return interventions.pinOf(name.name(), region);
     }

@@ -78,6 +78,11 @@ record Target(Situation situation, RegionId region, CdnId cdn) {
         return verdict().state().usable();
     }
 
+    /** See {@link TargetStates#mayStillFail}. */
+    boolean mayStillFail() {
+        return situation.targetStates().mayStillFail(verdict());
+    }
+
     /** What is remembered of it. */
     StateWithRelapses standing() {
         return situation.targetStates().of(region, cdn);

@@ -93,12 +93,14 @@ public record TargetStates(SortedMap<Key, StateWithRelapses> byRegionAndCdn) {
      */
     public boolean failedBefore(Verdict verdict, Intervention command) {
         Instant given = command.claim().since();
-        return verdict.since().isAfter(given)
-                ? !verdict.state().usable()
-                        && failingSince(verdict)
-                                .filter(at -> !at.isAfter(given))
-                                .isPresent()
-                : verdict.state().fails();
+        boolean remembered = !verdict.state().usable()
+                && failingSince(verdict).filter(at -> !at.isAfter(given)).isPresent();
+        return remembered || (verdict.state().fails() && !verdict.since().isAfter(given));
+    }
+
+    /** Whether a target has failed, and lost its verdict before it was seen to work: in a restart, or because agents are silent. */
+    public boolean mayStillFail(Verdict verdict) {
+        return verdict.state() == Verdict.State.UNKNOWN && failingSince(verdict).isPresent();
     }
 
     private Optional<Instant> failingSince(Verdict verdict) {

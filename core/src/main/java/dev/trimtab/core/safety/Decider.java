@@ -279,18 +279,27 @@ public final class Decider {
     private Optional<RuleResult> toNewFault(Intervention.Pin pin, RegionId region) {
         Shares published = situation.current().orElseThrow().in(region);
         return situation.verdicts(region).values().stream()
-                .filter(verdict -> (verdict.state().fails()
-                                && !situation.targetStates().failedBefore(verdict, pin))
-                        || situation.mayStillFail(region, verdict.target().cdn(), pin))
-                .map(verdict -> verdict.target().cdn())
-                .filter(cdn -> pin.shares().of(cdn) > published.of(cdn))
-                .findFirst()
-                .map(cdn -> TargetRules.LIVE_EDGE.holds(
-                        cdn + " would get " + Shares.percent(pin.shares().of(cdn)) + " of region " + region
-                                + (situation.mayStillFail(region, cdn, pin)
-                                        ? ", but has failed and has no verdict now"
-                                        : ", but has failed after the pin was set"),
-                        "the recovery of " + cdn + ", or a new pin"));
+                .filter(verdict -> pin.shares().of(verdict.target().cdn())
+                        > published.of(verdict.target().cdn()))
+                .flatMap(verdict -> newFault(verdict, pin).stream().map(fault -> {
+                    CdnId cdn = verdict.target().cdn();
+                    return TargetRules.LIVE_EDGE.holds(
+                            cdn + " would get " + Shares.percent(pin.shares().of(cdn)) + " of region " + region
+                                    + ", but " + fault,
+                            "the recovery of " + cdn + ", or a new pin");
+                }))
+                .findFirst();
+    }
+
+    /** What the operator could not know when setting the pin. */
+    private Optional<String> newFault(Verdict verdict, Intervention.Pin pin) {
+        if (situation.targetStates().mayStillFail(verdict)
+                && verdict.since().isAfter(pin.claim().since())) {
+            return Optional.of("has failed and has no verdict now");
+        }
+        return verdict.state().fails() && !situation.targetStates().failedBefore(verdict, pin)
+                ? Optional.of("has failed after the pin was set")
+                : Optional.empty();
     }
 
     private boolean newest(Intervention.Pin pin, RegionId region) {

@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * Refuses a drain that would leave a region without a working edge. Only the origin could take its users then, usually a few
@@ -28,7 +29,7 @@ public final class LastEdge {
     /**
      * Why a drain must not begin for a name; empty when it may begin.
      *
-     * @param verdicts by region; an edge that was UNHEALTHY when the drain began does not count
+     * @param verdicts by region; an edge does not count if its last verdict before the drain was UNHEALTHY
      * @param inForce interventions that were already in force then
      */
     public static Optional<RuleResult> against(
@@ -39,7 +40,7 @@ public final class LastEdge {
             TargetStates states,
             Interventions inForce) {
         SafetyRule rule = TargetRules.LIVE_EDGE;
-        if (drain.claim().overridesRules().contains(rule.name()) || !isEdge(spec, name, drain.cdn())) {
+        if (drain.overridesLiveEdge() || !isEdge(spec, name, drain.cdn())) {
             return Optional.empty();
         }
         List<CdnId> others = name.targets().stream()
@@ -66,11 +67,19 @@ public final class LastEdge {
                                         + other.claim().until().truncatedTo(ChronoUnit.SECONDS) + " (" + other.id()
                                         + ")",
                                 "the end of drain " + other.id()))
-                        .orElse(rule.holds(none + drain.cdn() + " is the last one"));
+                        .orElse(rule.holds(
+                                none + drain.cdn() + " is the last one" + unproven(others, region.getValue(), states)));
                 return Optional.of(hold.offeringOverride());
             }
         }
         return Optional.empty();
+    }
+
+    private static String unproven(List<CdnId> edges, Map<CdnId, Verdict> verdicts, TargetStates states) {
+        return verdicts.values().stream()
+                .filter(verdict -> edges.contains(verdict.target().cdn()) && states.mayStillFail(verdict))
+                .map(verdict -> "; " + verdict.target().cdn() + " has not been seen to work since users left it")
+                .collect(Collectors.joining());
     }
 
     private static boolean isEdge(Spec spec, NameSpec name, CdnId cdn) {

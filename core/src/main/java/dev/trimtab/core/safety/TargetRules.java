@@ -1,6 +1,7 @@
 package dev.trimtab.core.safety;
 
 import dev.trimtab.core.health.Verdict;
+import dev.trimtab.core.intervention.Intervention;
 import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.name.Shares;
@@ -62,7 +63,7 @@ public final class TargetRules {
 
     /** Keeps the share of the last usable edge in a region. */
     public static final SafetyRule LIVE_EDGE = new SafetyRule(
-            "live-edge",
+            Intervention.Drain.LIVE_EDGE,
             "a plan that removes the last usable edge from a region. Also a pin that is not published yet and gives"
                     + " more users to a target that has failed since: only its recovery or a new pin lifts this",
             "another healthy edge",

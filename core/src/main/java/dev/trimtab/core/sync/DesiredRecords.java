@@ -97,8 +97,8 @@ public record DesiredRecords(
                 .flatMap(shares -> shares.bp().keySet().stream())
                 .filter(cdn -> name.target(cdn).isEmpty())
                 .findFirst()
-                .map(cdn -> "records stay unchanged: " + cdn + " is no longer a target, and the new targets have no"
-                        + " verdict yet");
+                .map(cdn ->
+                        "records stay unchanged: " + cdn + " is no longer a target, and its users cannot leave yet");
     }
 
     /**

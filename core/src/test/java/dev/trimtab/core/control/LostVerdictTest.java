@@ -63,9 +63,25 @@ class LostVerdictTest {
     }
 
     @Test
-    void a_drain_that_begins_without_reports_may_use_a_cdn_that_had_failed() {
+    void a_drain_that_begins_without_reports_needs_an_override_for_a_cdn_that_had_failed() {
         world.fail(B, FailureClass.STATUS);
         world.run(Duration.ofSeconds(10));
+        silence();
+
+        drainA();
+        assertThat(world.published().of(A)).isEqualTo(Shares.WHOLE);
+        assertThat(world.view().decision().because()).contains("edge-b has not been seen to work since users left it");
+
+        drainA("live-edge");
+        assertThat(world.published().of(A)).isZero();
+    }
+
+    @Test
+    void a_drain_without_reports_may_use_a_cdn_that_was_seen_to_recover() {
+        world.fail(B, FailureClass.STATUS);
+        world.run(Duration.ofSeconds(10));
+        world.repair(B);
+        world.run(Duration.ofSeconds(30));
         silence();
 
         drainA();
@@ -156,8 +172,9 @@ class LostVerdictTest {
         return world.writes();
     }
 
-    private void drainA() {
-        world.interventions().put(new Intervention.Drain("d1", A, new TreeSet<>(), new TreeSet<>(), true, claim()));
+    private void drainA(String... overrides) {
+        world.interventions()
+                .put(new Intervention.Drain("d1", A, new TreeSet<>(), new TreeSet<>(), true, claim(overrides)));
         world.run(Duration.ofSeconds(5));
     }
 

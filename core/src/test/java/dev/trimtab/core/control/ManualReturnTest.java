@@ -23,7 +23,7 @@ class ManualReturnTest {
         World world = out();
         assertThat(world.published().of(A)).isZero();
         assertThat(world.view().decision().disposition()).isEqualTo(Decision.Disposition.AWAIT_APPROVAL);
-        assertThat(world.view().decision().because()).contains("waiting for an operator's approval to begin");
+        assertThat(world.view().decision().because()).contains("only with an operator's approval");
         assertThat(world.eventTypes()).contains(Event.Type.PLAN_RECOMMENDED);
 
         world.loop().approve(WWW, offered(world).digest());

@@ -115,7 +115,7 @@ class RecoveredEdgeTest {
         bench.after(Duration.ofMinutes(3));
 
         assertThat(bench.share(A)).isEqualTo(100);
-        assertThat(offeredBp()).isEqualTo(3_600);
+        assertThat(offeredBp()).as("enough to end the overload").isEqualTo(4_000);
     }
 
     @Test

@@ -140,7 +140,7 @@ class ReturnWindowTest {
         bench.approves = false;
         bench.after(Duration.ofMinutes(25));
         assertThat(bench.offered().move()).isEqualTo(Move.RETURN);
-        assertThat(bench.offered().because()).contains("waiting for an operator's approval");
+        assertThat(bench.offered().because()).contains("only with an operator's approval");
 
         bench.says(c, Verdict.State.UNHEALTHY, 1);
         assertThat(bench.offered().move()).isEqualTo(Move.ESCAPE);

@@ -187,13 +187,13 @@ final class Blockers {
         if (name.release().isPresent()) {
             return found.with(new Remedy.Advice(Sentence.CHANGE_RECORDS.text()));
         }
-        boolean followed = found.lift() instanceof Remedy.Drain drain
-                && drain.overriddenRule().isEmpty()
-                && drain(target).isPresent();
+        boolean useless = found.lift() instanceof Remedy.Drain drain
+                && (name.spec().target(target).isEmpty()
+                        || (drain.overriddenRule().isEmpty() && drain(target).isPresent()));
         return unwritable()
                 .map(first -> new Blocker(found.kind(), found.id(), found.why() + ". " + first.why(), first.lift()))
                 .orElseGet(() ->
-                        followed ? found.with(Remedy.Look.explain(name.spec().name())) : found);
+                        useless ? found.with(Remedy.Look.explain(name.spec().name())) : found);
     }
 
     /** What stops every write, also of an operator's drain or pin. */

@@ -21,6 +21,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 
 /**
@@ -43,14 +44,15 @@ public record Impact(NameView name, RegionId region, AnsweredShares answered, Li
         boolean ours = name.syncStatuses().isEmpty()
                 || name.syncStatuses().values().stream()
                         .anyMatch(status -> status.others().isEmpty());
+        ToIntFunction<CdnId> plannedBp = cdn -> name.publication()
+                .filter(published -> !name.foreign())
+                .map(published -> published.plan().in(region).of(cdn))
+                .orElse(answered.asking(cdn));
         List<FailingShare> failing = new ArrayList<>();
         for (Verdict verdict : verdicts.values()) {
             CdnId cdn = verdict.target().cdn();
             TargetFault fault = faults.get(cdn);
-            int planned = name.publication()
-                    .filter(published -> !name.foreign())
-                    .map(published -> published.plan().in(region).of(cdn))
-                    .orElse(answered.asking(cdn));
+            int planned = plannedBp.applyAsInt(cdn);
             if (fault != null && (answered.users(cdn) > 0 || (ours && planned > 0))) {
                 failing.add(new FailingShare(
                         name,
@@ -71,7 +73,7 @@ public record Impact(NameView name, RegionId region, AnsweredShares answered, Li
                         name,
                         region,
                         cdn,
-                        0,
+                        plannedBp.applyAsInt(cdn),
                         answered,
                         fault,
                         out.failingSince().orElse(out.since()),

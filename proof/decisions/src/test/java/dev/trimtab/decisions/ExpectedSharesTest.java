@@ -957,6 +957,23 @@ class ExpectedSharesTest {
     }
 
     @Test
+    void an_approved_failover_does_not_pass_a_freeze_with_a_drain() {
+        assertThat(lastShares("""
+                edge a weight=10
+                edge b weight=10
+                edge c weight=10
+                0s automation recommend
+                50s api dns1 fails
+                1m fail b 100% *
+                1m30s approve
+                1m40s freeze f everything until 10m
+                1m50s api dns1 works
+                2m drain d c * until 10m
+                end 5m
+                """)).containsOnlyKeys("a", "b");
+    }
+
+    @Test
     void a_drain_during_a_freeze_raises_no_alarm_about_capacity() {
         assertThat(alarms("""
                 edge a weight=10
@@ -967,6 +984,19 @@ class ExpectedSharesTest {
                 2m drain d c * until 10m
                 end 3m
                 """)).contains("unfreeze f").doesNotContain("are full");
+    }
+
+    @Test
+    void the_alarm_about_a_dead_cdn_that_was_removed_does_not_blame_the_provider() {
+        assertThat(alarms("""
+                edge a weight=50
+                edge b weight=50
+                edge c capacity=60%
+                1m fail a 100% *
+                1m fail b 100% *
+                3m remove b
+                end 6m
+                """)).contains("are full").doesNotContain("provider");
     }
 
     private static String alarms(String text) {

@@ -81,7 +81,7 @@ final class FailoverChecks implements Check {
 
     private void leaves(Situation now, String region, String cdn, Findings findings) {
         boolean dead = now.share(region, cdn) >= VISIBLE_BP && now.dead(region, cdn, 0) && now.mayFailOver(region);
-        if (!dead) {
+        if (!dead || now.removedMayStay(cdn)) {
             List.of(Rule.PROMPT, Rule.STUCK, Rule.FEW_ERRORS)
                     .forEach(rule -> timer.restart(new Place(rule, region, cdn)));
             return;
@@ -172,7 +172,8 @@ final class FailoverChecks implements Check {
 
     private static void gains(Situation now, String region, String cdn, Findings findings) {
         int gained = now.gained(region, cdn);
-        boolean dead = now.dead(region, cdn, 30) && now.quorum(region, 60) && !bestLeft(now, region, cdn);
+        boolean seenDead = (now.dead(region, cdn, 30) && now.quorum(region, 60)) || now.lastSeenDead(region, cdn);
+        boolean dead = seenDead && !bestLeft(now, region, cdn);
         if (gained >= 10 && !now.pinned(region) && now.gated(cdn) && !now.gateOpen(cdn)) {
             findings.add(Rule.GATE, at(now, region, cdn + " gets " + percent(gained) + " behind its closed gate"));
         }

@@ -45,13 +45,11 @@ final class OperatorChecks implements Check {
     private void drained(Situation now, String region, Findings findings) {
         for (String cdn : now.shares(region).keySet()) {
             Optional<String> working =
-                    FailoverChecks.destination(now, region, cdn, other -> now.works(region, other, 180));
+                    FailoverChecks.destination(now, region, cdn, other -> seenToWork(now, region, other));
             boolean removed = now.configuration().cdn(cdn).isEmpty();
-            // All users of a removed CDN leave in one write, so a limit may keep all of them.
-            boolean whole = now.configuration().cdns().stream().noneMatch(Cdn::limited);
             boolean stays = now.share(region, cdn) >= 100
                     && (removed
-                            ? whole && now.mayRebalance(region) && everywhere(now, cdn)
+                            ? !now.removedMayStay(cdn) && now.mayRebalance(region) && everywhere(now, cdn)
                             : now.drained(region, cdn, 0) && !now.lostQuorumDuringDrain(region, cdn))
                     && working.isPresent()
                     && !now.pinned(region)
@@ -69,12 +67,18 @@ final class OperatorChecks implements Check {
         }
     }
 
+    /** Nobody sees a recovery in a silent region. */
+    private static boolean seenToWork(Situation now, String region, String cdn) {
+        return now.works(region, cdn, 180 + now.silentFor(region));
+    }
+
     /** Whether another CDN can take users of a removed one wherever it has some: they leave it in one write. */
     private static boolean everywhere(Situation now, String removed) {
         return now.regions().stream()
                 .filter(region -> now.share(region, removed) > 0)
-                .allMatch(region -> FailoverChecks.destination(now, region, removed, cdn -> now.works(region, cdn, 180))
-                        .isPresent());
+                .allMatch(
+                        region -> FailoverChecks.destination(now, region, removed, cdn -> seenToWork(now, region, cdn))
+                                .isPresent());
     }
 
     private static void lastEdge(Situation now, String region, Findings findings) {

@@ -55,6 +55,8 @@ final class Situation {
     private final Set<String> silent = new HashSet<>();
     /** When a region got or lost its quorum. */
     private final Map<String, Long> quorumSince = new HashMap<>();
+    /** For how many seconds a region that is silent now had a quorum before. */
+    private final Map<String, Long> reportedFor = new HashMap<>();
 
     private final Set<String> failingProviders = new HashSet<>();
     private Configuration configuration;
@@ -199,7 +201,10 @@ final class Situation {
         }
         regions.stream()
                 .filter(region -> reports(region) != reporting.contains(region))
-                .forEach(region -> quorumSince.put(region, silence.t()));
+                .forEach(region -> {
+                    reportedFor.put(region, silence.t() - quorumSince.getOrDefault(region, ALWAYS));
+                    quorumSince.put(region, silence.t());
+                });
     }
 
     private List<Place> places(String cdn, List<String> regions) {
@@ -264,6 +269,11 @@ final class Situation {
 
     private boolean is(String cdn, Cdn.Kind kind) {
         return configuration.cdn(cdn).filter(one -> one.kind() == kind).isPresent();
+    }
+
+    /** Whether a limit may keep the users of a removed CDN. They all leave in one write, and nobody probes it until then. */
+    boolean removedMayStay(String cdn) {
+        return configuration.cdn(cdn).isEmpty() && configuration.cdns().stream().anyMatch(Cdn::limited);
     }
 
     boolean isSorryPage(String cdn) {
@@ -428,6 +438,19 @@ final class Situation {
 
     boolean noQuorum(String region, long seconds) {
         return !reports(region) && t - quorumSince.getOrDefault(region, ALWAYS) >= seconds;
+    }
+
+    /** For how many seconds a region has had no quorum. */
+    long silentFor(String region) {
+        return reports(region) ? 0 : t - quorumSince.getOrDefault(region, ALWAYS);
+    }
+
+    /** Whether a CDN without users is dead, and a quorum saw that before the region became silent. */
+    boolean lastSeenDead(String region, String cdn) {
+        return !reports(region)
+                && !before(region).containsKey(cdn)
+                && dead(region, cdn, silentFor(region) + NOTICED)
+                && reportedFor.getOrDefault(region, 0L) >= NOTICED;
     }
 
     // ---- operators

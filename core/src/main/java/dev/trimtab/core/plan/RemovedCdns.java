@@ -1,0 +1,186 @@
+package dev.trimtab.core.plan;
+
+import dev.trimtab.core.gate.OriginGate;
+import dev.trimtab.core.health.Verdict;
+import dev.trimtab.core.name.CdnId;
+import dev.trimtab.core.name.RegionId;
+import dev.trimtab.core.plan.Departures.Recovered;
+import dev.trimtab.core.plan.Planner.Proposal;
+import dev.trimtab.core.plan.Planner.Refused;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import java.util.function.Predicate;
+
+/**
+ * The users of CDNs that are no longer targets of a name. The address of such a CDN is unknown, so nobody probes it and no new plan can
+ * contain it: all its users go with the name's next write.
+ *
+ * @param notes told why they stay or leave
+ */
+record RemovedCdns(Situation situation, CapacityLimits limits, BiConsumer<RegionId, String> notes) {
+    /** Where these users would go, or what they wait for besides capacity. */
+    static Planner.Failover failover(Situation situation, RegionId region) {
+        List<String> waits = new ArrayList<>();
+        RemovedCdns removed = new RemovedCdns(
+                situation, situation.limits(), (where, text) -> waits.add(text + " in region " + where));
+        if (removed.lastThatWork() || removed.awaitVerdict()) {
+            return new Planner.Failover(List.of(), Optional.of(waits.getFirst()));
+        }
+        List<List<CdnId>> to = removed.destinations(region, Refused.NOTHING);
+        return new Planner.Failover(to.stream().flatMap(List::stream).toList(), Optional.empty());
+    }
+
+    boolean haveUsers() {
+        return situation.regions().stream().anyMatch(region -> !in(region).isEmpty());
+    }
+
+    private List<CdnId> in(RegionId region) {
+        return situation.removed(situation.current().orElseThrow().in(region));
+    }
+
+    /** The published shares after these users have left. Every proposal starts from them. */
+    Plan emptied(Refused refused) {
+        Plan current = situation.published();
+        List<Allocation.Users> all = new ArrayList<>();
+        current.shares()
+                .forEach((region, shares) -> in(region)
+                        .forEach(cdn -> all.add(new Allocation.Users(
+                                region, Optional.of(cdn), shares.of(cdn), destinations(region, refused)))));
+        if (all.isEmpty()) {
+            return current;
+        }
+        Allocation allocation = new Allocation(situation, limits, current);
+        List<Allocation.Users> left = allocation.moveWithRoom(
+                all,
+                (region, full) -> new Departures(situation, region, refused).insteadOf(full.cdn(), Recovered.ALLOWED));
+        // Cold caches load an origin for some time. That is better than a CDN without capacity.
+        Allocation direct = allocation.with(CapacityLimits.Use.DIRECT);
+        direct.force(direct.move(left), new TreeMap<>());
+        return direct.plan();
+    }
+
+    // ---- where they go
+
+    /** They cannot stay. So a target or region that is refused still comes before targets that fail. */
+    private List<List<CdnId>> destinations(RegionId region, Refused refused) {
+        List<List<CdnId>> allowed = ranked(region, refused);
+        List<List<CdnId>> to = allowed.isEmpty() ? ranked(region, Refused.NOTHING) : allowed;
+        return to.isEmpty() ? List.of(whenAllFail(region)) : to;
+    }
+
+    /**
+     * The targets known to work, first those after their hold-down, and a sorry page if no edge does. Empty when all of them fail or
+     * are drained.
+     */
+    private List<List<CdnId>> ranked(RegionId region, Refused refused) {
+        Departures order = new Departures(situation, region, refused);
+        Predicate<Target> works = to -> !to.sorryPage() && to.usable();
+        List<List<CdnId>> to = new ArrayList<>(order.ranked(works.and(Target::rested)));
+        to.addAll(order.ranked(works.and(other -> !other.rested())));
+        if (to.isEmpty()) {
+            to.addAll(order.ranked(other -> !other.sorryPage() && !other.unhealthy() && !other.mayStillFail()));
+        }
+        // Otherwise all of them would go to an origin, whatever it can carry.
+        if (!to.isEmpty()
+                && to.stream()
+                        .flatMap(List::stream)
+                        .noneMatch(cdn -> situation.target(region, cdn).edge())) {
+            to.addAll(order.ranked(Target::sorryPage));
+        }
+        return to;
+    }
+
+    /**
+     * The sorry pages if the newest probes of all other targets failed, too. An origin with a veto or a closed gate gets users only
+     * if the name has nothing else.
+     */
+    private List<CdnId> whenAllFail(RegionId region) {
+        boolean dead = situation
+                .probedVerdicts(region)
+                .allMatch(verdict ->
+                        verdict.state().fails() && verdict.evidence().last().ratio() >= Departures.NEARLY_ALL);
+        List<CdnId> pages = cdns(region, page -> dead && page.sorryPage());
+        List<CdnId> open = cdns(region, to -> !to.sorryPage() && to.barred().isEmpty());
+        return !pages.isEmpty() ? pages : open.isEmpty() ? cdns(region, to -> !to.sorryPage()) : open;
+    }
+
+    private List<CdnId> cdns(RegionId region, Predicate<Target> which) {
+        return situation.targets(region).filter(which).map(Target::cdn).toList();
+    }
+
+    // ---- when they go
+
+    /** Whether any write would send these users to a failing target. Only failovers and operators may write then. */
+    boolean lastThatWork() {
+        Predicate<Target> mayWork =
+                to -> !to.sorryPage() && !to.verdict().state().fails() && !to.mayStillFail();
+        List<RegionId> regions = situation.regions().stream()
+                .filter(region -> !in(region).isEmpty())
+                .filter(region -> new Departures(situation, region, Refused.NOTHING)
+                        .ranked(mayWork)
+                        .isEmpty())
+                .toList();
+        regions.forEach(region -> noteWait(region, "until another target works"));
+        return !regions.isEmpty();
+    }
+
+    /** A write for these users alone. It waits until the targets have been probed and have capacity, unless they never will. */
+    Optional<Proposal> leave(Refused refused) {
+        Plan same = situation.published();
+        Plan without = emptied(refused);
+        // If a rule holds their move to targets that work, they are better off where they are than on a sorry page.
+        boolean toSorryPage = !refused.equals(Refused.NOTHING)
+                && situation.allTargets().stream().anyMatch(to -> to.sorryPage() && to.shareIn(without) > to.heldBp());
+        if (toSorryPage || awaitVerdict()) {
+            return Optional.empty();
+        }
+        boolean fits = limits.fit(same, without, situation.use()).part() == 1;
+        if (!fits && mayFitLater(without)) {
+            situation.regions().forEach(region -> noteWait(region, "until the others have capacity for it"));
+            return Optional.empty();
+        }
+        String atOnce = fits || situation.oneAnswer()
+                ? ""
+                : ", so all its users leave at once: with weight 0, they would leave as limits allow";
+        for (RegionId region : situation.regions()) {
+            in(region).forEach(cdn -> notes.accept(region, cdn + " is no longer a target" + atOnce));
+        }
+        return Proposal.of(situation, Why.REBALANCE, same, without, false);
+    }
+
+    /** A region without any reports does not delay the others. */
+    private boolean awaitVerdict() {
+        Predicate<RegionId> silent =
+                region -> situation.probed(region).allMatch(target -> target.is(Verdict.State.UNKNOWN));
+        boolean allSilent = situation.regions().stream().allMatch(silent);
+        List<Target> unknown = situation.regions().stream()
+                .filter(region -> allSilent || !silent.test(region))
+                .flatMap(region -> situation.withoutVerdict(region).stream())
+                .toList();
+        unknown.forEach(target -> noteWait(target.region(), "until " + target + " has a verdict"));
+        return !unknown.isEmpty();
+    }
+
+    private boolean mayFitLater(Plan without) {
+        boolean trouble = situation.regions().stream()
+                .flatMap(situation::probed)
+                .anyMatch(target -> !target.healthy() || !target.rested() || target.drained());
+        boolean gatesMayOpen = situation.gates().values().stream()
+                .noneMatch(gate -> gate instanceof OriginGate.Closed closed
+                        && closed.refusal().isPresent());
+        return trouble
+                && GoalShares.repaired(gatesMayOpen ? situation.withOpenGates() : situation, without)
+                        .enough();
+    }
+
+    private void noteWait(RegionId region, String until) {
+        List<CdnId> removed = in(region);
+        notes.accept(
+                region,
+                (removed.isEmpty() ? "waiting " : removed.getFirst() + " is no longer a target, but keeps its share ")
+                        + until);
+    }
+}
