@@ -81,7 +81,7 @@ final class FailoverChecks implements Check {
 
     private void leaves(Situation now, String region, String cdn, Findings findings) {
         boolean dead = now.share(region, cdn) >= VISIBLE_BP && now.dead(region, cdn, 0) && now.mayFailOver(region);
-        if (!dead || now.removedMayStay(cdn)) {
+        if (!dead || OperatorChecks.removedMayStay(now, cdn)) {
             List.of(Rule.PROMPT, Rule.STUCK, Rule.FEW_ERRORS)
                     .forEach(rule -> timer.restart(new Place(rule, region, cdn)));
             return;
@@ -201,7 +201,15 @@ final class FailoverChecks implements Check {
                                 : somePage
                                         && (now.drained(region, from, 0)
                                                 || now.isSorryPage(from)
-                                                || now.servesWhatFails(region, cdn, from)));
+                                                || now.servesWhatFails(region, cdn, from)
+                                                || makesRoom(now, region, cdn, from)));
+    }
+
+    /** Whether users go to a CDN that fails the same pages, and those of another region take their limited room. */
+    private static boolean makesRoom(Situation now, String region, String to, String from) {
+        return now.failAlike(region, to, from)
+                && now.configuration().cdn(from).filter(Cdn::limited).isPresent()
+                && now.regions().stream().anyMatch(other -> now.gained(other, from) > 0);
     }
 
     private void relieved(Situation now, String region, String cdn, Findings findings) {

@@ -49,7 +49,7 @@ final class OperatorChecks implements Check {
             boolean removed = now.configuration().cdn(cdn).isEmpty();
             boolean stays = now.share(region, cdn) >= 100
                     && (removed
-                            ? !now.removedMayStay(cdn) && now.mayRebalance(region) && everywhere(now, cdn)
+                            ? !removedMayStay(now, cdn) && now.mayRebalance(region)
                             : now.drained(region, cdn, 0) && !now.lostQuorumDuringDrain(region, cdn))
                     && working.isPresent()
                     && !now.pinned(region)
@@ -72,7 +72,13 @@ final class OperatorChecks implements Check {
         return now.works(region, cdn, 180 + now.silentFor(region));
     }
 
-    /** Whether another CDN can take users of a removed one wherever it has some: they leave it in one write. */
+    /** All users of a removed CDN leave in one write, so a limit or one region may keep all of them. Nobody probes it meanwhile. */
+    static boolean removedMayStay(Situation now, String cdn) {
+        return now.configuration().cdn(cdn).isEmpty()
+                && (now.configuration().cdns().stream().anyMatch(Cdn::limited) || !everywhere(now, cdn));
+    }
+
+    /** Whether another CDN can take users of a removed one wherever it has some. */
     private static boolean everywhere(Situation now, String removed) {
         return now.regions().stream()
                 .filter(region -> now.share(region, removed) > 0)

@@ -271,11 +271,6 @@ final class Situation {
         return configuration.cdn(cdn).filter(one -> one.kind() == kind).isPresent();
     }
 
-    /** Whether a limit may keep the users of a removed CDN. They all leave in one write, and nobody probes it until then. */
-    boolean removedMayStay(String cdn) {
-        return configuration.cdn(cdn).isEmpty() && configuration.cdns().stream().anyMatch(Cdn::limited);
-    }
-
     boolean isSorryPage(String cdn) {
         return is(cdn, Cdn.Kind.STATIC);
     }
@@ -359,6 +354,11 @@ final class Situation {
         return pages.stream().anyMatch(page -> failing(region, cdn, page) < failing(region, other, page))
                 && pages.stream()
                         .noneMatch(page -> failing(region, cdn, page) == 1 && failing(region, other, page) < MANY);
+    }
+
+    boolean failAlike(String region, String cdn, String other) {
+        return settings().probeNames().stream()
+                .allMatch(page -> failing(region, cdn, page) == failing(region, other, page));
     }
 
     private double failing(String region, String cdn, String page) {
