@@ -207,7 +207,10 @@ final class ConfigSchema {
                     "cache",
                     Section.of(
                             required("warm", TextFormats.SHARE, "cache hit ratio in normal use"),
-                            required("cold", TextFormats.SHARE, "cache hit ratio after a time without traffic")),
+                            required(
+                                    "cold",
+                                    TextFormats.SHARE,
+                                    "cache hit ratio after 10 minutes without users, or after a failover away from this CDN")),
                     "",
                     "cache hit ratios, which limit each step towards this CDN to the load that the origin can handle."
                             + " Without them or a signal, its misses do not count. A cold cache counts as warm after 5 to 30"

@@ -13,11 +13,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Moves users to the targets that have room for them. When a limit binds, all regions move the same part of their users,
@@ -100,6 +101,11 @@ final class Allocation {
         return full.isEmpty() ? Optional.empty() : Optional.of(full.getLast());
     }
 
+    /** Whether the limit of an origin stopped any users of the last move. */
+    boolean fillsOrigin() {
+        return full.stream().anyMatch(CapacityLimits.Limit::origin);
+    }
+
     /** The limits that stopped users of a region, for reasons. */
     String fullIn(RegionId region) {
         return full.stream()
@@ -143,26 +149,39 @@ final class Allocation {
      * The same, but others make room for those who would have to stay: users of a full target go to targets that have room. No more
      * of them than needed. Returns those who stay.
      *
-     * @param others where users of a full target may go, by the region and the limit
+     * @param others where users of a full target may go
      */
-    List<Users> moveWithRoom(List<Users> all, BiFunction<RegionId, CapacityLimits.Limit, List<List<CdnId>>> others) {
+    List<Users> moveWithRoom(List<Users> all, Function<Target, List<List<CdnId>>> others) {
         List<Users> left = move(all);
         if (!situation.oneAnswer()) {
             for (CapacityLimits.Limit limit : List.copyOf(full)) {
-                left = makeRoom(left, limit, others);
+                Stream<Target> own = situation.regions().stream().map(region -> situation.target(region, limit.cdn()));
+                left = makeRoom(left, limit, own.map(from -> usersOf(from, others.apply(from))));
+                if (limit.origin() && !left.isEmpty()) {
+                    left = makeRoom(left, limit, toBetterCaches(limit, others));
+                }
             }
         }
         return left;
     }
 
-    private List<Users> makeRoom(
-            List<Users> waiting,
-            CapacityLimits.Limit limit,
-            BiFunction<RegionId, CapacityLimits.Limit, List<List<CdnId>>> others) {
-        List<Users> movable = situation.regions().stream()
-                .map(region -> new Users(
-                        region, Optional.of(limit.cdn()), heldBp(region, limit.cdn()), others.apply(region, limit)))
-                .map(users -> limit.origin() ? users : users.avoiding(waiting))
+    private Users usersOf(Target from, List<List<CdnId>> to) {
+        return new Users(from.region(), Optional.of(from.cdn()), heldBp(from.region(), from.cdn()), to);
+    }
+
+    /** Users of edges who would cause fewer misses at another one that is warm. */
+    private Stream<Users> toBetterCaches(CapacityLimits.Limit origin, Function<Target, List<List<CdnId>>> others) {
+        return origin.regions().stream()
+                .flatMap(situation::targets)
+                .filter(from -> from.spec().cache().isPresent() && !from.leaving())
+                .map(from -> usersOf(from, without(others.apply(from), cdn -> {
+                    Target to = situation.target(from.region(), cdn);
+                    return !to.cachesBetterThan(from) || to.cold() || to.warmsUp();
+                })));
+    }
+
+    private List<Users> makeRoom(List<Users> waiting, CapacityLimits.Limit limit, Stream<Users> others) {
+        List<Users> movable = others.map(users -> limit.origin() ? users : users.avoiding(waiting))
                 .filter(users -> !users.to().isEmpty())
                 .map(this::keepingAnEdge)
                 .toList();

@@ -126,6 +126,15 @@ public final class CapacityLimits {
     }
 
     CapacityLimits(Situation situation) {
+        this(situation, false);
+    }
+
+    /** The limits once all caches are warm. */
+    static CapacityLimits whenWarm(Situation situation) {
+        return new CapacityLimits(situation, true);
+    }
+
+    private CapacityLimits(Situation situation, boolean warm) {
         this.situation = situation;
         this.signals = situation.signals();
         this.tolerated = Map.of();
@@ -142,7 +151,7 @@ public final class CapacityLimits {
         TreeMap<RegionId, SortedMap<CdnId, Double>> misses = new TreeMap<>();
         // With several origins, cache misses cannot be assigned to one of them.
         if (origins == 1) {
-            situation.regions().forEach(region -> misses.put(region, misses(region)));
+            situation.regions().forEach(region -> misses.put(region, misses(region, warm)));
         }
         List<SortedMap<RegionId, Double>> views = views(situation.spec(), situation.regions());
         views.forEach(users -> cdns.forEach(cdn -> addTotal(cdn, users, misses)));
@@ -400,10 +409,11 @@ public final class CapacityLimits {
     }
 
     /** The part of each CDN's requests in a region that goes to the origin. A dead CDN counts: it may recover at any moment. */
-    private SortedMap<CdnId, Double> misses(RegionId region) {
+    private SortedMap<CdnId, Double> misses(RegionId region, boolean warm) {
         TreeMap<CdnId, Double> misses = new TreeMap<>();
         for (TargetSpec target : situation.name().targets()) {
-            hitRatio(situation.target(region, target.cdn())).ifPresent(ratio -> misses.put(target.cdn(), 1 - ratio));
+            hitRatio(situation.target(region, target.cdn()), warm)
+                    .ifPresent(ratio -> misses.put(target.cdn(), 1 - ratio));
         }
         double typical = typicalMisses(region, misses);
         misses.replaceAll((cdn, part) -> dead(region, cdn)
@@ -416,10 +426,13 @@ public final class CapacityLimits {
     }
 
     /** The reported hit ratio, or the expected one: that rises with the time and the share that the CDN has served. */
-    private Optional<Double> hitRatio(Target target) {
+    private Optional<Double> hitRatio(Target target, boolean warm) {
         CdnSpec cdn = target.spec();
         if (cdn.kind() == CdnKind.ORIGIN) {
             return Optional.empty();
+        }
+        if (warm && cdn.cache().isPresent()) {
+            return cdn.cache().map(CdnSpec.Cache::warm);
         }
         Optional<Plan> current = situation.current();
         // The few requests of probes and robots say nothing about the cache that users would find.

@@ -346,11 +346,21 @@ final class Departures {
                         from,
                         from.heldBp(),
                         ranked(to -> !to.sorryPage()
-                                && !to.unhealthy()
+                                && !failsMore(to, from)
                                 && !awaitsVerdict(drain, to)
                                 && (to.edge() || !edgesOnly)),
                         () -> Optional.of(from + " is drained, but keeps " + Shares.percent(from.heldBp())
                                 + ": no other target may take users"))));
+    }
+
+    /** An edge that fails because of its origin may take drained users who are no better off now, such as those of that origin. */
+    private static boolean failsMore(Target to, Target from) {
+        if (!to.is(Verdict.State.ORIGIN_FAULT) || from.sorryPage()) {
+            return to.unhealthy();
+        }
+        Predicate<Target> dead =
+                target -> nearlyAllFail(target.verdict().evidence().last());
+        return from.usable() || (dead.test(to) && !dead.test(from));
     }
 
     /**
@@ -378,7 +388,11 @@ final class Departures {
     }
 
     /** Targets for the users of a full one. Empty when a pin keeps them there, or when it does not work. */
-    List<List<CdnId>> insteadOf(CdnId full, Recovered recovered) {
+    static List<List<CdnId>> insteadOf(Target full, Planner.Refused refused, Recovered recovered) {
+        return new Departures(full.situation(), full.region(), refused).othersThan(full.cdn(), recovered);
+    }
+
+    private List<List<CdnId>> othersThan(CdnId full, Recovered recovered) {
         if (situation.pinned(region) || !target(full).usable()) {
             return List.of();
         }
@@ -531,7 +545,8 @@ final class Departures {
         ORIGIN,
         /** An edge that users have left and that is not healthy, or one that ends or is drained. */
         DOUBTFUL,
-        MAY_STILL_FAIL,
+        /** Without a verdict here, but it failed before or fails elsewhere. */
+        PROBABLY_DEAD,
         SORRY_PAGE
     }
 
@@ -562,8 +577,8 @@ final class Departures {
     }
 
     private static Rank rank(Target to, boolean in) {
-        if (to.mayStillFail()) {
-            return Rank.MAY_STILL_FAIL;
+        if (to.mayStillFail() || to.failsWhereKnown()) {
+            return Rank.PROBABLY_DEAD;
         }
         if (to.drained() || (to.edge() && to.ending())) {
             return Rank.DOUBTFUL;
@@ -579,7 +594,8 @@ final class Departures {
     }
 
     private static Rank rankOfStandby(Target edge) {
-        return edge.is(Verdict.State.DEGRADED) && !edge.returns().withoutErrors()
+        return (edge.is(Verdict.State.DEGRADED) && !edge.returns().withoutErrors())
+                        || edge.downIn().isPresent()
                 ? Rank.STANDBY_WITH_ERRORS
                 : Rank.STANDBY;
     }

@@ -89,7 +89,8 @@ final class GoalMoves {
         GoalShares reachable = situation.allTargets().stream().anyMatch(GoalMoves::staysAway)
                 ? GoalShares.of(situation, same, GoalMoves::staysAway)
                 : goal();
-        Plan byWeight = reachable.from(same, Shares.WHOLE, most, from -> from.usable() && !awaitsReturn(from));
+        Plan byWeight = reachable.from(
+                same, Shares.WHOLE, most, from -> from.usable() && !awaitsReturn(from) && !savesOriginLoad(from));
         double part = part(same, byWeight, situation.use());
         if (keepsReserve(reachable)) {
             part = Math.min(part, part(same, byWeight, CapacityLimits.Use.LASTING));
@@ -189,6 +190,16 @@ final class GoalMoves {
                         .anyMatch(away -> away.returns().expected());
     }
 
+    /** Whether an edge keeps its users, because others wait for room at the origin, and its cache is better than another one. */
+    private boolean savesOriginLoad(Target from) {
+        return !limits.ofOrigins().isEmpty()
+                && situation.probed(from.region()).anyMatch(other -> !other.leaving() && from.cachesBetterThan(other))
+                && situation.allTargets().stream()
+                        .anyMatch(left -> left.heldBp() > 0
+                                && (left.leaving() || left.sorryPage())
+                                && !situation.pinned(left.region()));
+    }
+
     /** Whether a working target is below its share and has no scheduled return. The others divide its users by weight. */
     private static boolean staysAway(Target target) {
         return !target.in()
@@ -236,7 +247,7 @@ final class GoalMoves {
             double part = Math.min(1, limits.excess(limit, plan) + percent / 100.0);
             for (RegionId region : limit.regions()) {
                 List<List<CdnId>> to = Allocation.without(
-                        elsewhere(full, region, limit, recovered),
+                        Departures.insteadOf(situation.target(region, limit.cdn()), full, recovered),
                         cdn -> limit.allows(plan) && onlyForOverload(situation.target(region, cdn)));
                 int users = (int) Math.ceil(plan.in(region).of(limit.cdn()) * part);
                 leaving.merge(
@@ -498,13 +509,6 @@ final class GoalMoves {
 
     private boolean arrived(RegionId region) {
         return situation.published().in(region).equals(goal().plan().in(region));
-    }
-
-    // ---- room for others
-
-    /** Where users of a full target may go. */
-    List<List<CdnId>> elsewhere(Refused refused, RegionId region, CapacityLimits.Limit full, Recovered recovered) {
-        return new Departures(situation, region, refused).insteadOf(full.cdn(), recovered);
     }
 
     /** Which part of a move the capacities allow. */

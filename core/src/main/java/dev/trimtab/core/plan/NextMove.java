@@ -66,10 +66,7 @@ public final class NextMove {
                         && !target.sorryPage()
                         && !target.ending()
                         && !target.drained()
-                        && !(target.spec().cache().isPresent()
-                                && target.standing()
-                                        .cache()
-                                        .fills(share, target.situation().now())));
+                        && !target.warmsUp());
     }
 
     private void addPauses(Situation.LastChange last) {

@@ -361,9 +361,9 @@ public final class Planner {
                         allocation,
                         allocation.moveWithRoom(
                                 leaving,
-                                (region, limit) -> refused.refuses(situation.target(region, limit.cdn()))
+                                full -> refused.refuses(full)
                                         ? List.of()
-                                        : towardsGoal.elsewhere(refused, region, limit, recovered)));
+                                        : Departures.insteadOf(full, refused, recovered)));
         if (why != Why.RELIEF
                 && !situation.oneAnswer()
                 && !left.isEmpty()
@@ -435,19 +435,15 @@ public final class Planner {
      * headroom. Users of a dead edge do not wait even for that: the expected load contains misses that the edge no longer sends.
      */
     private Optional<Proposal> warming(Why why, CapacityLimits room, Plan base, List<Allocation.Users> waiting) {
-        // Only caches that these users will need: a rebalancing would empty the others again.
-        Allocation later = new Allocation(situation, room, base).with(CapacityLimits.Use.DIRECT);
-        later.move(waiting);
+        Predicate<Target> needed = neededLater(room, base, waiting);
         Plan plan = base;
         for (Allocation.Users users : waiting) {
             RegionId region = users.region();
             Target from = situation.target(region, users.from().orElseThrow());
             boolean dead = why == Why.FAILOVER && from.edge() && from.unhealthy();
             for (CdnId cold : users.to().stream().flatMap(List::stream).toList()) {
-                boolean needed = later.shares(region).of(cold) > base.in(region).of(cold);
-                if (needed
-                        && situation.target(region, cold).cold()
-                        && plan.in(region).equals(base.in(region))) {
+                Target to = situation.target(region, cold);
+                if (to.cold() && needed.test(to) && plan.in(region).equals(base.in(region))) {
                     Allocation more = new Allocation(situation, room, plan)
                             .with(dead ? CapacityLimits.Use.DIRECT : CapacityLimits.Use.HEADROOM);
                     Allocation.Users few = new Allocation.Users(
@@ -463,6 +459,20 @@ public final class Planner {
             }
         }
         return Proposal.of(situation, why, base, plan, false);
+    }
+
+    /** The edges that waiting users will need: for their capacity, or because the others load the origin too much even when warm. */
+    private Predicate<Target> neededLater(CapacityLimits room, Plan base, List<Allocation.Users> waiting) {
+        Allocation direct = new Allocation(situation, room, base).with(CapacityLimits.Use.DIRECT);
+        direct.move(waiting);
+        Allocation warm = new Allocation(situation, CapacityLimits.whenWarm(situation), base);
+        warm.move(waiting);
+        return to -> direct.shares(to.region()).of(to.cdn()) > to.shareIn(base)
+                || (warm.fillsOrigin()
+                        && situation
+                                .probed(to.region())
+                                .anyMatch(
+                                        other -> other.heldBp() > 0 && !other.leaving() && to.cachesBetterThan(other)));
     }
 
     /** Moves that a limit shortens go in whole parts. In regions with room for all who leave, all of them go. */

@@ -53,9 +53,8 @@ record RemovedCdns(Situation situation, CapacityLimits limits, BiConsumer<Region
             return current;
         }
         Allocation allocation = new Allocation(situation, limits, current);
-        List<Allocation.Users> left = allocation.moveWithRoom(
-                all,
-                (region, full) -> new Departures(situation, region, refused).insteadOf(full.cdn(), Recovered.ALLOWED));
+        List<Allocation.Users> left =
+                allocation.moveWithRoom(all, full -> Departures.insteadOf(full, refused, Recovered.ALLOWED));
         // Cold caches load an origin for some time. That is better than a CDN without capacity.
         Allocation direct = allocation.with(CapacityLimits.Use.DIRECT);
         direct.force(direct.move(left), new TreeMap<>());

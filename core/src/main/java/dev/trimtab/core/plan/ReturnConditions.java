@@ -1,9 +1,7 @@
 package dev.trimtab.core.plan;
 
 import dev.trimtab.core.health.Evidence;
-import dev.trimtab.core.health.HealthState;
 import dev.trimtab.core.health.Verdict;
-import dev.trimtab.core.health.Vote;
 import dev.trimtab.core.intervention.Intervention;
 import dev.trimtab.core.name.Network;
 import dev.trimtab.core.name.Shares;
@@ -14,7 +12,6 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.TreeMap;
 
 /**
  * Decides when users return to a CDN that they left, and when the next step of a return follows. Users do not go back and
@@ -81,15 +78,7 @@ final class ReturnConditions {
                 || situation.originStandsIn(target.region())) {
             return Optional.empty();
         }
-        TreeMap<Network, Boolean> down = new TreeMap<>();
-        for (Vote vote : target.verdict().votes()) {
-            if (vote.state() != HealthState.UNKNOWN) {
-                down.merge(vote.network(), vote.state() == HealthState.UNHEALTHY, Boolean::logicalAnd);
-            }
-        }
-        return down.keySet().stream()
-                .filter(network -> down.getOrDefault(network, false))
-                .findFirst();
+        return target.downIn();
     }
 
     private Instant networkWaitEnds() {
@@ -140,13 +129,16 @@ final class ReturnConditions {
 
     /** Whether users are away in this state, and the CDN has been healthy for long enough since. */
     boolean over(TargetState state) {
-        // What is remembered does not contain the verdict of this round yet.
         return state instanceof TargetState.Away left
-                && left.cleanSince()
-                        .filter(clean -> clean())
-                        .filter(clean -> situation.reached(clean.plus(left.holdDown()))
-                                || (situation.reached(clean.plus(WORSE_AFTER)) && othersAreWorse()))
-                        .isPresent();
+                && (cleanFor(left, left.holdDown()) || (cleanFor(left, WORSE_AFTER) && othersAreWorse()));
+    }
+
+    private boolean cleanFor(TargetState.Away left, Duration time) {
+        // What is remembered does not contain the verdict of this round yet.
+        return left.cleanSince()
+                        .filter(since -> situation.reached(since.plus(time)))
+                        .isPresent()
+                && clean();
     }
 
     /** Whether no hold-down keeps users away: it is over, or ends early because the others are worse. */
@@ -187,18 +179,19 @@ final class ReturnConditions {
     }
 
     /**
-     * Whether the CDN may take users of one that fails partly: after its hold-down, or when it has been usable for as long and
-     * fails less. A CDN that is slow or has a few errors never completes a hold-down, but serves users better all the same.
+     * Whether the CDN may take users of one that fails partly: after its hold-down, or when it fails less and has been healthy
+     * for five minutes or usable for a hold-down.
+     * A CDN that is slow or has a few errors never completes a hold-down, but serves users better all the same.
      */
     boolean mayRelieve(Target from) {
         Verdict verdict = target.verdict();
         Duration holdDown = target.standing().relapses().holdDown(failback, situation.now());
         boolean justReduced = target.state() instanceof TargetState.Eased eased
                 && !situation.reached(eased.steppedAt().plus(holdDown));
-        return pastHoldDown()
+        boolean proven = (target.state() instanceof TargetState.Out out && cleanFor(out, WORSE_AFTER))
                 || ((onlySlow() || !justReduced)
-                        && situation.reached(verdict.sameUseSince().plus(holdDown))
-                        && TargetComparison.likelyGain(from.verdict(), verdict));
+                        && situation.reached(verdict.sameUseSince().plus(holdDown)));
+        return pastHoldDown() || (proven && TargetComparison.likelyGain(from.verdict(), verdict));
     }
 
     /** Whether the CDN is slow, but no more requests fail than normal. */

@@ -32,12 +32,15 @@ public record StateWithRelapses(TargetState state, TargetState.Relapses relapses
         /** With few users it fills in this time. */
         private static final Duration FILLED_BY_FEW = Duration.ofMinutes(30);
 
+        /** Without users it empties in this time. */
+        private static final Duration EMPTIED = Duration.ofMinutes(10);
+
         /** How much is filled now, after the CDN had this share since {@code at}. */
         double at(int shareBp, Instant now) {
-            if (shareBp < IN_USE_BP) {
-                return 0;
-            }
             double millis = Math.max(0, Duration.between(at, now).toMillis());
+            if (shareBp < IN_USE_BP) {
+                return Math.max(0, filled - millis / EMPTIED.toMillis());
+            }
             double served = (double) shareBp / Shares.WHOLE;
             return Math.min(1, filled + millis * (served / FILLED_BY_ALL.toMillis() + 1.0 / FILLED_BY_FEW.toMillis()));
         }

@@ -1,14 +1,20 @@
 package dev.trimtab.core.plan;
 
 import dev.trimtab.core.gate.OriginGate;
+import dev.trimtab.core.health.HealthState;
 import dev.trimtab.core.health.Verdict;
+import dev.trimtab.core.health.Vote;
 import dev.trimtab.core.intervention.Intervention;
 import dev.trimtab.core.name.CdnId;
+import dev.trimtab.core.name.Network;
 import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.spec.CdnKind;
 import dev.trimtab.core.spec.CdnSpec;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /** One CDN of a name in one region, with what a situation knows of it. */
 record Target(Situation situation, RegionId region, CdnId cdn) {
@@ -58,6 +64,18 @@ record Target(Situation situation, RegionId region, CdnId cdn) {
         return edge() && spec().cache().isPresent() && heldBp() < StateWithRelapses.Cache.IN_USE_BP;
     }
 
+    /** Whether it has users, and its cache is not full yet. */
+    boolean warmsUp() {
+        return spec().cache().isPresent() && standing().cache().fills(heldBp(), situation.now());
+    }
+
+    /** Whether it loads the origin less than another edge, by the configured hit ratios of warm caches. */
+    boolean cachesBetterThan(Target other) {
+        return spec().cache()
+                .flatMap(own -> other.spec().cache().filter(theirs -> own.warm() > theirs.warm()))
+                .isPresent();
+    }
+
     Verdict verdict() {
         return situation.verdict(region, cdn);
     }
@@ -81,6 +99,28 @@ record Target(Situation situation, RegionId region, CdnId cdn) {
     /** See {@link TargetStates#mayStillFail}. */
     boolean mayStillFail() {
         return situation.targetStates().mayStillFail(verdict());
+    }
+
+    /** Whether it has no verdict here, and is UNHEALTHY in every region where it has one. */
+    boolean failsWhereKnown() {
+        return is(Verdict.State.UNKNOWN)
+                && situation.regions().stream()
+                        .map(other -> situation.verdict(other, cdn).state())
+                        .collect(Collectors.toSet())
+                        .equals(Set.of(Verdict.State.UNKNOWN, Verdict.State.UNHEALTHY));
+    }
+
+    /** A network in which it is down for all agents. */
+    Optional<Network> downIn() {
+        TreeMap<Network, Boolean> down = new TreeMap<>();
+        for (Vote vote : verdict().votes()) {
+            if (vote.state() != HealthState.UNKNOWN) {
+                down.merge(vote.network(), vote.state() == HealthState.UNHEALTHY, Boolean::logicalAnd);
+            }
+        }
+        return down.keySet().stream()
+                .filter(network -> down.getOrDefault(network, false))
+                .findFirst();
     }
 
     /** What is remembered of it. */

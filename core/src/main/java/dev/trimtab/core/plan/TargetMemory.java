@@ -50,12 +50,15 @@ public final class TargetMemory {
                 : target.shareIn(accepted.get().plan());
     }
 
-    /** Notes how warm a cache is when its share changes. */
+    /** Notes how warm a cache is when its share changes. A CDN that fails may come back without its cache. */
     private StateWithRelapses withCache(Target target, StateWithRelapses next) {
-        return afterBp(target) != target.heldBp()
-                        && situation.current().isPresent()
-                        && target.spec().cache().isPresent()
-                ? next.with(new StateWithRelapses.Cache(next.cache().at(target.heldBp(), now), now))
+        if (situation.current().isEmpty() || target.spec().cache().isEmpty()) {
+            return next;
+        }
+        double filled = next.cache().at(target.heldBp(), now);
+        boolean lost = filled > 0 && target.unhealthy() && afterBp(target) < StateWithRelapses.Cache.IN_USE_BP;
+        return lost || afterBp(target) != target.heldBp()
+                ? next.with(new StateWithRelapses.Cache(lost ? 0 : filled, now))
                 : next;
     }
 

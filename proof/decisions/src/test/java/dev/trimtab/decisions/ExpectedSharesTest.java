@@ -999,6 +999,82 @@ class ExpectedSharesTest {
                 """)).contains("are full").doesNotContain("provider");
     }
 
+    /** Even when warm, b alone would cause more misses than the origin can carry. */
+    @ParameterizedTest
+    @ValueSource(strings = {"1m fail a 100% *", "1m drain d a * until 1h", "static s\n1m fail a 100% *"})
+    void a_standby_with_a_better_cache_is_warmed_for_the_users_who_wait(String event) {
+        assertThat(lastShares("""
+                edge a weight=50 warm=95%% cold=20%%
+                edge b weight=50 warm=80%% cold=20%%
+                edge c warm=95%% cold=20%%
+                origin o capacity=16%%
+                %s
+                end 31m
+                """.formatted(event))).containsOnlyKeys("b", "c");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "11m drain d a * until 12m, false",
+        "1m drain d a * until 12m, true",
+        "11m fail a 100% *;11m20s fail a 0% *, true"
+    })
+    void a_cache_is_cold_after_ten_minutes_without_users_or_after_its_own_outage(String pause, boolean cold) {
+        Map<String, Integer> shares = lastShares("""
+                edge a weight=50 warm=95%% cold=20%%
+                edge b weight=50 warm=95%% cold=20%%
+                origin o capacity=20%%
+                %s
+                13m fail b 100%% *
+                end 15m
+                """.formatted(pause.replace(';', '\n')));
+
+        assertThat(shares.get("a")).isBetween(cold ? 1_000 : 10_000, cold ? 2_500 : 10_000);
+    }
+
+    @Test
+    void a_drain_in_a_silent_region_avoids_a_cdn_that_is_dead_in_the_others() {
+        assertThat(Judge.run(CaseText.read("""
+                region default 50%
+                region de 50%
+                edge a weight=100
+                edge b
+                edge c
+                0s silent de-0,de-1
+                2m fail b 100% *
+                3m drain d a * until 10m
+                end 4m
+                """)).shares())
+                .filteredOn(answer -> answer.t() > 0)
+                .hasSize(2)
+                .allSatisfy(answer -> assertThat(answer.bp()).containsOnlyKeys("c"));
+    }
+
+    @Test
+    void a_drain_prefers_a_standby_that_works_in_every_network() {
+        assertThat(lastShares("""
+                edge a weight=100
+                edge b
+                edge c
+                1m fail b 100% * only=network
+                3m drain d a * until 10m
+                end 4m
+                """)).containsOnlyKeys("c");
+    }
+
+    @Test
+    void users_on_the_origin_do_not_keep_a_recovered_cdn_from_relieving_one_with_errors() {
+        assertThat(lastShares("""
+                edge a weight=50 capacity=60%
+                edge b weight=50 capacity=60%
+                origin o
+                1m fail a 100% *
+                5m fail a 0% *
+                10m fail b 15% *
+                end 20m
+                """)).isEqualTo(Map.of("a", 1_000, "b", 5_000, "o", 4_000));
+    }
+
     private static String alarms(String text) {
         return Judge.run(CaseText.read("region default 100%\n" + text)).alarms().toString();
     }
