@@ -169,14 +169,19 @@ final class Allocation {
         return new Users(from.region(), Optional.of(from.cdn()), heldBp(from.region(), from.cdn()), to);
     }
 
-    /** Users of edges who would cause fewer misses at another one that is warm. */
+    /** Users of edges who would cause fewer misses at another one. That must be warm, and fail nowhere: an outage may spread. */
     private Stream<Users> toBetterCaches(CapacityLimits.Limit origin, Function<Target, List<List<CdnId>>> others) {
         return origin.regions().stream()
                 .flatMap(situation::targets)
                 .filter(from -> from.spec().cache().isPresent() && !from.leaving())
                 .map(from -> usersOf(from, without(others.apply(from), cdn -> {
                     Target to = situation.target(from.region(), cdn);
-                    return !to.cachesBetterThan(from) || to.cold() || to.warmsUp();
+                    return !to.cachesBetterThan(from)
+                            || to.cacheUnused()
+                            || to.warmsUp()
+                            || situation.regions().stream()
+                                    .anyMatch(region ->
+                                            situation.target(region, cdn).leaving());
                 })));
     }
 

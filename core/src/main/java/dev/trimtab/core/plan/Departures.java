@@ -346,21 +346,19 @@ final class Departures {
                         from,
                         from.heldBp(),
                         ranked(to -> !to.sorryPage()
-                                && !failsMore(to, from)
+                                && !worseForDrained(to, from)
                                 && !awaitsVerdict(drain, to)
                                 && (to.edge() || !edgesOnly)),
                         () -> Optional.of(from + " is drained, but keeps " + Shares.percent(from.heldBp())
                                 + ": no other target may take users"))));
     }
 
-    /** An edge that fails because of its origin may take drained users who are no better off now, such as those of that origin. */
-    private static boolean failsMore(Target to, Target from) {
+    /** Whether drained users would get more errors. An edge with ORIGIN_FAULT may take those who are no better off now. */
+    private boolean worseForDrained(Target to, Target from) {
         if (!to.is(Verdict.State.ORIGIN_FAULT) || from.sorryPage()) {
             return to.unhealthy();
         }
-        Predicate<Target> dead =
-                target -> nearlyAllFail(target.verdict().evidence().last());
-        return from.usable() || (dead.test(to) && !dead.test(from));
+        return from.usable() || (nearlyAllFail(to.verdict().evidence().last()) && !failsNearlyAlways(from.verdict()));
     }
 
     /**

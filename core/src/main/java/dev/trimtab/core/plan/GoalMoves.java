@@ -109,7 +109,7 @@ final class GoalMoves {
                                 .anyMatch(region -> !small(region, same.in(region), plan.in(region), limited)));
         Plan allowed = withoutOverload(refused, weighted, Recovered.ALLOWED);
         Plan offered = failback.mode() == FailbackSpec.Mode.MANUAL
-                ? forApproval(same, withoutOverload(refused, weighted, Recovered.IF_APPROVED))
+                ? inWholeParts(same, withoutOverload(refused, weighted, Recovered.IF_APPROVED))
                 : allowed;
         boolean asks = !worthAWrite.test(allowed) && worthAWrite.test(offered);
         Plan plan = asks ? offered : allowed;
@@ -132,7 +132,7 @@ final class GoalMoves {
     }
 
     /** A move in the largest whole parts that end the overload of edges. The load of an origin changes too often for small parts. */
-    private Plan forApproval(Plan same, Plan exact) {
+    private Plan inWholeParts(Plan same, Plan exact) {
         List<CapacityLimits.Limit> relieved = limits.exceeded(same).stream()
                 .filter(limit -> !limit.origin() && limit.allows(exact))
                 .toList();
@@ -194,10 +194,15 @@ final class GoalMoves {
     private boolean savesOriginLoad(Target from) {
         return !limits.ofOrigins().isEmpty()
                 && situation.probed(from.region()).anyMatch(other -> !other.leaving() && from.cachesBetterThan(other))
-                && situation.allTargets().stream()
-                        .anyMatch(left -> left.heldBp() > 0
-                                && (left.leaving() || left.sorryPage())
-                                && !situation.pinned(left.region()));
+                && othersWaitForOrigin();
+    }
+
+    private boolean othersWaitForOrigin() {
+        return Stream.of(leaving(situation, Departures::failovers), leaving(situation, Departures::drains))
+                .anyMatch(users -> {
+                    Allocation allocation = new Allocation(situation, limits, situation.published());
+                    return !allocation.move(users).isEmpty() && allocation.fillsOrigin();
+                });
     }
 
     /** Whether a working target is below its share and has no scheduled return. The others divide its users by weight. */
@@ -349,7 +354,8 @@ final class GoalMoves {
         int allowed =
                 situation.oneAnswer() ? Shares.WHOLE : situation.name().limits().returnPerChangeBp();
         ToIntFunction<Target> others = to -> refused.refuses(to) ? 0 : mayGain(to);
-        Plan next = nextStep(base, allowed, growing, others);
+        Plan together = nextStep(base, allowed, growing, others);
+        Plan next = heldByOrigin(base, together) ? nextStep(base, allowed, growing, none -> 0) : together;
         // A CDN in its reserve gets users back only if others leave it, or if the goal needs the reserve.
         for (CapacityLimits.Limit limit : limits.exceeded(base)) {
             List<Target> held = growing.stream()
@@ -417,6 +423,12 @@ final class GoalMoves {
         return base.moved(even) <= allowed ? even : base.toward(end, part * allowed / (allowed + ROUNDING_BP));
     }
 
+    /** Whether the limit of an origin makes a step too small. The misses of other targets that gain users with it may be the cause. */
+    private boolean heldByOrigin(Plan base, Plan step) {
+        CapacityLimits.Fit fit = limits.fit(base, step, CapacityLimits.Use.NORMAL);
+        return fit.by().filter(CapacityLimits.Limit::origin).isPresent() && base.moved(step) * fit.part() < MORE_BP;
+    }
+
     /** The targets that may take users back now. */
     private List<Target> growing(Refused refused, Predicate<Target> which) {
         List<Target> ready = situation.regions().stream()
@@ -465,13 +477,18 @@ final class GoalMoves {
     /** How many users would have to stay on a failing target or a sorry page for lack of room, in basis points of all regions. */
     private int waiting(Plan plan) {
         Situation after = situation.after(plan);
-        List<Allocation.Users> leaving = situation.regions().stream()
-                .filter(region -> !situation.pinned(region))
-                .flatMap(region -> new Departures(after, region, Refused.NOTHING).failovers().stream())
+        return Allocation.sum(new Allocation(after, limits, plan).move(leaving(after, Departures::failovers)));
+    }
+
+    /** The users who should leave and have targets to go to. */
+    private static List<Allocation.Users> leaving(
+            Situation in, Function<Departures, List<Departures.Departure>> which) {
+        return in.regions().stream()
+                .filter(region -> !in.pinned(region))
+                .flatMap(region -> which.apply(new Departures(in, region, Refused.NOTHING)).stream())
                 .map(Departures.Departure::users)
                 .filter(users -> !users.to().isEmpty())
                 .toList();
-        return Allocation.sum(new Allocation(after, limits, plan).move(leaving));
     }
 
     /** The returns without more users for a full target: they may free the room that it needs. */

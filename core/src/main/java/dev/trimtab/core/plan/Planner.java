@@ -364,10 +364,11 @@ public final class Planner {
                                 full -> refused.refuses(full)
                                         ? List.of()
                                         : Departures.insteadOf(full, refused, recovered)));
+        boolean asks = situation.name().automation() == Automation.RECOMMEND;
         if (why != Why.RELIEF
                 && !situation.oneAnswer()
                 && !left.isEmpty()
-                && base.moved(allocation.plan()) < MOVE_MIN_BP) {
+                && base.moved(allocation.plan()) < (asks ? GoalMoves.MORE_BP : MOVE_MIN_BP)) {
             Optional<Proposal> warming = warming(why, room, base, left);
             if (warming.isPresent()) {
                 return warming;
@@ -401,9 +402,7 @@ public final class Planner {
                 early.add(region);
             }
         }
-        Plan plan = situation.name().automation() == Automation.RECOMMEND
-                ? forApproval(base, allocation.plan(), leaving, left)
-                : allocation.plan();
+        Plan plan = asks ? forApproval(base, allocation.plan(), leaving, left) : allocation.plan();
         return Proposal.of(situation, why, base, plan, false).map(moves -> moves.withEarly(early));
     }
 
@@ -443,7 +442,7 @@ public final class Planner {
             boolean dead = why == Why.FAILOVER && from.edge() && from.unhealthy();
             for (CdnId cold : users.to().stream().flatMap(List::stream).toList()) {
                 Target to = situation.target(region, cold);
-                if (to.cold() && needed.test(to) && plan.in(region).equals(base.in(region))) {
+                if (to.cacheUnused() && needed.test(to) && plan.in(region).equals(base.in(region))) {
                     Allocation more = new Allocation(situation, room, plan)
                             .with(dead ? CapacityLimits.Use.DIRECT : CapacityLimits.Use.HEADROOM);
                     Allocation.Users few = new Allocation.Users(

@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * The users of CDNs that are no longer targets of a name. The address of such a CDN is unknown, so nobody probes it and no new plan can
@@ -67,7 +68,11 @@ record RemovedCdns(Situation situation, CapacityLimits limits, BiConsumer<Region
     private List<List<CdnId>> destinations(RegionId region, Refused refused) {
         List<List<CdnId>> allowed = ranked(region, refused);
         List<List<CdnId>> to = allowed.isEmpty() ? ranked(region, Refused.NOTHING) : allowed;
-        return to.isEmpty() ? List.of(whenAllFail(region)) : to;
+        // An overload would also hit the other regions.
+        List<List<CdnId>> overflow = new Departures(situation, region, Refused.NOTHING).ranked(Target::mayStillFail);
+        return to.isEmpty()
+                ? List.of(whenAllFail(region))
+                : Stream.concat(to.stream(), overflow.stream()).toList();
     }
 
     /**
@@ -137,7 +142,9 @@ record RemovedCdns(Situation situation, CapacityLimits limits, BiConsumer<Region
             return Optional.empty();
         }
         boolean fits = limits.fit(same, without, situation.use()).part() == 1;
-        if (!fits && mayFitLater(without)) {
+        boolean overflows =
+                situation.allTargets().stream().anyMatch(to -> to.mayStillFail() && to.shareIn(without) > to.heldBp());
+        if (overflows || (!fits && mayFitLater(without))) {
             situation.regions().forEach(region -> noteWait(region, "until the others have capacity for it"));
             return Optional.empty();
         }

@@ -129,16 +129,13 @@ final class ReturnConditions {
 
     /** Whether users are away in this state, and the CDN has been healthy for long enough since. */
     boolean over(TargetState state) {
-        return state instanceof TargetState.Away left
-                && (cleanFor(left, left.holdDown()) || (cleanFor(left, WORSE_AFTER) && othersAreWorse()));
-    }
-
-    private boolean cleanFor(TargetState.Away left, Duration time) {
         // What is remembered does not contain the verdict of this round yet.
-        return left.cleanSince()
-                        .filter(since -> situation.reached(since.plus(time)))
-                        .isPresent()
-                && clean();
+        return state instanceof TargetState.Away left
+                && left.cleanSince()
+                        .filter(clean -> clean())
+                        .filter(clean -> situation.reached(clean.plus(left.holdDown()))
+                                || (situation.reached(clean.plus(WORSE_AFTER)) && othersAreWorse()))
+                        .isPresent();
     }
 
     /** Whether no hold-down keeps users away: it is over, or ends early because the others are worse. */
@@ -179,19 +176,18 @@ final class ReturnConditions {
     }
 
     /**
-     * Whether the CDN may take users of one that fails partly: after its hold-down, or when it fails less and has been healthy
-     * for five minutes or usable for a hold-down.
-     * A CDN that is slow or has a few errors never completes a hold-down, but serves users better all the same.
+     * Whether the CDN may take users of one that fails partly: after its hold-down, or when it has been usable for as long and
+     * fails less. A CDN that is slow or has a few errors never completes a hold-down, but serves users better all the same.
      */
     boolean mayRelieve(Target from) {
         Verdict verdict = target.verdict();
         Duration holdDown = target.standing().relapses().holdDown(failback, situation.now());
         boolean justReduced = target.state() instanceof TargetState.Eased eased
                 && !situation.reached(eased.steppedAt().plus(holdDown));
-        boolean proven = (target.state() instanceof TargetState.Out out && cleanFor(out, WORSE_AFTER))
+        return pastHoldDown()
                 || ((onlySlow() || !justReduced)
-                        && situation.reached(verdict.sameUseSince().plus(holdDown)));
-        return pastHoldDown() || (proven && TargetComparison.likelyGain(from.verdict(), verdict));
+                        && situation.reached(verdict.sameUseSince().plus(holdDown))
+                        && TargetComparison.likelyGain(from.verdict(), verdict));
     }
 
     /** Whether the CDN is slow, but no more requests fail than normal. */

@@ -60,7 +60,7 @@ record Target(Situation situation, RegionId region, CdnId cdn) {
     }
 
     /** Whether it is an edge with too few users to keep its cache warm. */
-    boolean cold() {
+    boolean cacheUnused() {
         return edge() && spec().cache().isPresent() && heldBp() < StateWithRelapses.Cache.IN_USE_BP;
     }
 

@@ -1063,16 +1063,47 @@ class ExpectedSharesTest {
     }
 
     @Test
-    void users_on_the_origin_do_not_keep_a_recovered_cdn_from_relieving_one_with_errors() {
+    void users_return_although_the_misses_of_another_cdn_fill_the_origin() {
         assertThat(lastShares("""
-                edge a weight=50 capacity=60%
-                edge b weight=50 capacity=60%
-                origin o
+                edge a weight=20 warm=95% cold=20%
+                edge b weight=60 warm=80% cold=20%
+                edge c weight=20 warm=90% cold=20%
+                origin o capacity=17%
+                1m drain d a * until 12m
+                end 1h
+                """)).isEqualTo(Map.of("a", 2_000, "b", 6_000, "c", 2_000));
+    }
+
+    @Test
+    void the_first_percent_for_a_cold_cache_is_recommended_when_the_rest_is_too_small() {
+        assertThat(lastShares("""
+                edge a weight=50 warm=95% cold=20%
+                edge b weight=50 warm=80% cold=20%
+                edge c warm=95% cold=20%
+                origin o capacity=16%
+                0s automation recommend
                 1m fail a 100% *
-                5m fail a 0% *
-                10m fail b 15% *
-                end 20m
-                """)).isEqualTo(Map.of("a", 1_000, "b", 5_000, "o", 4_000));
+                2m approve
+                4m approve
+                end 5m
+                """)).containsEntry("c", 100);
+    }
+
+    @Test
+    void a_sorry_page_in_another_region_keeps_no_users_on_the_better_cache() {
+        assertThat(Judge.run(CaseText.read("""
+                region default 50%
+                region de 50%
+                edge a weight=50 warm=95% cold=20%
+                edge b weight=50 warm=90% cold=80%
+                origin o capacity=90%
+                static s
+                1m fail a 100% de
+                1m fail b 100% de
+                1m fail o 100% de
+                6m weight a 0
+                end 7m
+                """)).shares().getLast().bp()).containsOnlyKeys("b");
     }
 
     private static String alarms(String text) {
