@@ -23,6 +23,7 @@ import dev.trimtab.core.spec.NameSpec;
 import dev.trimtab.core.spec.TargetSpec;
 import dev.trimtab.core.sync.ProviderRecords;
 import dev.trimtab.core.sync.SyncStatus;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.Comparator;
@@ -35,6 +36,9 @@ import java.util.stream.Stream;
 final class PlanTakeover {
     /** Providers round shares by less than this. */
     private static final int WHOLE_STEP_BP = 100;
+
+    /** Not in every round, because each change of a state is stored. */
+    private static final Duration PAUSE_NOTED_EVERY = Duration.ofSeconds(5);
 
     private PlanTakeover() {}
 
@@ -154,16 +158,40 @@ final class PlanTakeover {
                 input.context().unwritableProviders().containsAll(input.name().providers())
                         || new Undelivered(served, state.waitingSince(), accepted, since, memory.targetStates(), input)
                                 .outdated();
-        if (!withdrawn || served.sameSharesAs(accepted.plan())) {
+        if (served.sameSharesAs(accepted.plan())) {
             return state;
+        }
+        TargetStates states = withCachesPaused(memory.targetStates(), accepted.plan(), served, since, input.now());
+        if (!withdrawn) {
+            return states.equals(memory.targetStates())
+                    ? state
+                    : state.with(new PlanStore.Memory(memory.publication(), states, memory.changes(), memory.drift()));
         }
         Generation generation = memory.generation().next(input.fence().get());
         return state.with(new PlanStore.Memory(
                 Optional.of(new Publication(served, generation, Move.REBALANCE, input.now())),
-                stillReturning(memory.targetStates(), accepted, served),
+                stillReturning(states, accepted, served),
                 // The withdrawn plans have changed nothing, so they do not count for the changes of the hour.
                 memory.changes().stream().filter(since::isAfter).toList(),
                 memory.drift()));
+    }
+
+    /** Users whom DNS does not send yet warm no cache. Otherwise the parts of a failover would pile up, and arrive as one. */
+    private static TargetStates withCachesPaused(
+            TargetStates known, Plan accepted, Plan served, Instant since, Instant now) {
+        TreeMap<TargetStates.Key, StateWithRelapses> states = new TreeMap<>(known.byRegionAndCdn());
+        states.replaceAll((key, standing) -> {
+            StateWithRelapses.Cache cache = standing.cache();
+            // A share that the provider has only rounded down was noted before these plans.
+            boolean waits = cache.filled() < 1
+                    && !cache.at().isBefore(since)
+                    && accepted.in(key.region()).of(key.cdn())
+                            > served.in(key.region()).of(key.cdn());
+            return waits && cache.at().plus(PAUSE_NOTED_EVERY).isBefore(now)
+                    ? standing.with(new StateWithRelapses.Cache(cache.filled(), now))
+                    : standing;
+        });
+        return new TargetStates(states);
     }
 
     /** A return whose last step is withdrawn is not complete. As a rebalancing, that step would ignore the window for returns. */
@@ -229,7 +257,7 @@ final class PlanTakeover {
                 case RETURN, REBALANCE -> true;
                 // An approved failover would lose its approval, so it waits unless a drain or pin may be written.
                 case ESCAPE ->
-                    input.name().automation() == Automation.AUTO || operators().changeSharesOf(served.name());
+                    input.name().automation() == Automation.AUTO || verdicts().anyMatch(this::commandWaits);
                 case FIRST, OPERATOR -> false;
             };
             return plannedAgain
@@ -276,22 +304,34 @@ final class PlanTakeover {
                             .isPresent();
         }
 
+        /** Whether a pin or a drain asks for another share than the accepted one. */
+        private boolean commandWaits(Verdict verdict) {
+            RegionId region = verdict.region();
+            return operators().pinOf(served.name(), region).isPresent()
+                    ? !pinned(region)
+                    : commanded(verdict)
+                            && accepted.plan().in(region).of(verdict.target().cdn()) > 0;
+        }
+
         private boolean sorryPage(CdnId cdn) {
             return input.name().target(cdn).isPresent() && input.spec().cdn(cdn).kind() == CdnKind.STATIC;
         }
 
         /**
          * Whether a target gives up users for the sake of others: it has a limit and takes those of another region, or it works and the only
-         * waiting plan is a failover.
+         * waiting plan is a failover, or a drain for which its misses leave no room at the origin.
          */
         private boolean makesRoom(Verdict verdict) {
-            boolean inFailover = accepted.move() == Move.ESCAPE
-                    && accepted.at().equals(waitingSince)
-                    && verdict.state().usable()
-                    && !(states.of(verdict.region(), verdict.target().cdn()).state() instanceof TargetState.Eased);
             CdnSpec cdn = input.spec().cdn(verdict.target().cdn());
+            TargetState state = states.of(verdict.region(), cdn.id()).state();
+            boolean mayGive = accepted.move() == Move.ESCAPE
+                    ? !(state instanceof TargetState.Eased)
+                    : state instanceof TargetState.In && cdn.cache().isPresent();
+            boolean inOnlyPlan = mayGive
+                    && accepted.at().equals(waitingSince)
+                    && verdict.state().usable();
             boolean limited = cdn.usableShareBp() < Shares.WHOLE || cdn.rates().declared();
-            return inFailover
+            return inOnlyPlan
                     || (limited
                             && verdicts()
                                     .anyMatch(other -> other.target().equals(verdict.target()) && gainedBp(other) > 0));

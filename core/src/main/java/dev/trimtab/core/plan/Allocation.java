@@ -332,8 +332,11 @@ final class Allocation {
     }
 
     /** Whether users load a limit more on this target than where they come from. */
-    private static boolean loads(CapacityLimits.Limit limit, Flow flow, CdnId on) {
+    private boolean loads(CapacityLimits.Limit limit, Flow flow, CdnId on) {
         RegionId region = flow.users.region();
+        if (use.ignoresMisses()) {
+            return on.equals(limit.cdn()) && limit.cost(region, on) > 0;
+        }
         return limit.cost(region, on)
                 > flow.users.from().map(from -> limit.cost(region, from)).orElse(0.0) + 1e-9;
     }

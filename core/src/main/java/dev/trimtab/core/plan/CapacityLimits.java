@@ -353,7 +353,11 @@ public final class CapacityLimits {
         /** Both {@code DIRECT} and {@code WITH_RESERVE}, so that a rising demand does not cause a write every minute. */
         LASTING,
         /** With the headroom of the origin: for the first percent of a move, which warms the cache. */
-        HEADROOM
+        HEADROOM;
+
+        boolean ignoresMisses() {
+            return this == DIRECT || this == LASTING;
+        }
     }
 
     Fit fit(Plan from, Plan to, Use use) {
@@ -362,7 +366,7 @@ public final class CapacityLimits {
 
     /** How much of a change the limits allow. A limit that is exceeded already must not be exceeded further. */
     Fit fit(Map<RegionId, SortedMap<CdnId, Integer>> from, Map<RegionId, SortedMap<CdnId, Integer>> to, Use use) {
-        boolean direct = use == Use.DIRECT || use == Use.LASTING;
+        boolean direct = use.ignoresMisses();
         boolean reserve = demandMoves && (use == Use.LASTING || use == Use.WITH_RESERVE);
         double furthest = 1;
         Optional<Limit> by = Optional.empty();
@@ -442,11 +446,8 @@ public final class CapacityLimits {
                         .allMatch(shares -> shares.of(cdn.id()) == 0);
         return signals.hitRatioOf(cdn.id())
                 .filter(ratio -> !idle || cdn.cache().isEmpty())
-                .or(() -> cdn.cache().map(cache -> {
-                    int share = current.map(target::shareIn).orElse(Shares.WHOLE);
-                    return cache.cold()
-                            + target.standing().cache().at(share, situation.now()) * (cache.warm() - cache.cold());
-                }));
+                .or(() ->
+                        cdn.cache().map(cache -> cache.cold() + target.cacheFilled() * (cache.warm() - cache.cold())));
     }
 
     /**

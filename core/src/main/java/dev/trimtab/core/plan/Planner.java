@@ -468,6 +468,7 @@ public final class Planner {
         warm.move(waiting);
         return to -> direct.shares(to.region()).of(to.cdn()) > to.shareIn(base)
                 || (warm.fillsOrigin()
+                        && to.healthy()
                         && situation
                                 .probed(to.region())
                                 .anyMatch(

@@ -119,16 +119,25 @@ record RemovedCdns(Situation situation, CapacityLimits limits, BiConsumer<Region
 
     /** Whether any write would send these users to a failing target. Only failovers and operators may write then. */
     boolean lastThatWork() {
+        if (!haveUsers()) {
+            return false;
+        }
+        Plan without = emptied(Refused.NOTHING);
         Predicate<Target> mayWork =
                 to -> !to.sorryPage() && !to.verdict().state().fails() && !to.mayStillFail();
         List<RegionId> regions = situation.regions().stream()
                 .filter(region -> !in(region).isEmpty())
                 .filter(region -> new Departures(situation, region, Refused.NOTHING)
-                        .ranked(mayWork)
-                        .isEmpty())
+                                .ranked(mayWork)
+                                .isEmpty()
+                        || overflow(without, region))
                 .toList();
         regions.forEach(region -> noteWait(region, "until another target works"));
         return !regions.isEmpty();
+    }
+
+    private boolean overflow(Plan without, RegionId region) {
+        return situation.targets(region).anyMatch(to -> to.mayStillFail() && to.shareIn(without) > to.heldBp());
     }
 
     /** A write for these users alone. It waits until the targets have been probed and have capacity, unless they never will. */
@@ -138,13 +147,13 @@ record RemovedCdns(Situation situation, CapacityLimits limits, BiConsumer<Region
         // If a rule holds their move to targets that work, they are better off where they are than on a sorry page.
         boolean toSorryPage = !refused.equals(Refused.NOTHING)
                 && situation.allTargets().stream().anyMatch(to -> to.sorryPage() && to.shareIn(without) > to.heldBp());
-        if (toSorryPage || awaitVerdict()) {
+        if (toSorryPage
+                || awaitVerdict()
+                || situation.regions().stream().anyMatch(region -> overflow(without, region))) {
             return Optional.empty();
         }
         boolean fits = limits.fit(same, without, situation.use()).part() == 1;
-        boolean overflows =
-                situation.allTargets().stream().anyMatch(to -> to.mayStillFail() && to.shareIn(without) > to.heldBp());
-        if (overflows || (!fits && mayFitLater(without))) {
+        if (!fits && mayFitLater(without)) {
             situation.regions().forEach(region -> noteWait(region, "until the others have capacity for it"));
             return Optional.empty();
         }

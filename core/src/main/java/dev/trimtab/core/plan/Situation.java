@@ -141,7 +141,7 @@ public record Situation(
 
     /**
      * After a pin, a provider that holds one answer gives another one than the others. The working target with the largest share
-     * wins, then the one with the largest weight.
+     * wins, then one in use, then the one with the largest weight.
      */
     Situation withOneAnswer() {
         if (!oneAnswer() || current.isEmpty()) {
@@ -153,7 +153,9 @@ public record Situation(
                 ? held
                 : targets(region)
                         .filter(target -> target.heldBp() > 0 && !target.drained() && target.usable())
-                        .max(Comparator.comparingInt(Target::heldBp).thenComparingInt(Target::weight))
+                        .max(Comparator.comparingInt(Target::heldBp)
+                                .thenComparing(Target::in)
+                                .thenComparingInt(Target::weight))
                         .map(largest -> Shares.inProportion(Map.of(largest.cdn(), 1L)))
                         .orElse(held));
         return shares.equals(plan.shares()) ? this : after(new Plan(plan.name(), shares, plan.reasons()));

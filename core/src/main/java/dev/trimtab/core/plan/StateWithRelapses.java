@@ -74,7 +74,7 @@ public record StateWithRelapses(TargetState state, TargetState.Relapses relapses
         return new StateWithRelapses(state, next, cache);
     }
 
-    StateWithRelapses with(Cache next) {
+    public StateWithRelapses with(Cache next) {
         return new StateWithRelapses(state, relapses, next);
     }
 

@@ -64,6 +64,18 @@ record Target(Situation situation, RegionId region, CdnId cdn) {
         return edge() && spec().cache().isPresent() && heldBp() < StateWithRelapses.Cache.IN_USE_BP;
     }
 
+    /** How much of its cache is filled, from 0 to 1. A CDN that users left because it failed may come back without it. */
+    double cacheFilled() {
+        if (situation.current().isEmpty()) {
+            return 1;
+        }
+        boolean lost = cacheUnused()
+                && state().out()
+                        .filter(out -> standing().with(out).afterFault())
+                        .isPresent();
+        return lost ? 0 : standing().cache().at(heldBp(), situation.now());
+    }
+
     /** Whether it has users, and its cache is not full yet. */
     boolean warmsUp() {
         return spec().cache().isPresent() && standing().cache().fills(heldBp(), situation.now());

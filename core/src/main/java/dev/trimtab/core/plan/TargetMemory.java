@@ -50,15 +50,12 @@ public final class TargetMemory {
                 : target.shareIn(accepted.get().plan());
     }
 
-    /** Notes how warm a cache is when its share changes. A CDN that fails may come back without its cache. */
+    /** Notes how warm a cache is when its share changes. */
     private StateWithRelapses withCache(Target target, StateWithRelapses next) {
-        if (situation.current().isEmpty() || target.spec().cache().isEmpty()) {
-            return next;
-        }
-        double filled = next.cache().at(target.heldBp(), now);
-        boolean lost = filled > 0 && target.unhealthy() && afterBp(target) < StateWithRelapses.Cache.IN_USE_BP;
-        return lost || afterBp(target) != target.heldBp()
-                ? next.with(new StateWithRelapses.Cache(lost ? 0 : filled, now))
+        return afterBp(target) != target.heldBp()
+                        && situation.current().isPresent()
+                        && target.spec().cache().isPresent()
+                ? next.with(new StateWithRelapses.Cache(target.cacheFilled(), now))
                 : next;
     }
 

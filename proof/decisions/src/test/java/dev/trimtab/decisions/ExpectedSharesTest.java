@@ -1106,6 +1106,35 @@ class ExpectedSharesTest {
                 """)).shares().getLast().bp()).containsOnlyKeys("b");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"1m fail a 100% *", "1m drain d a * until 5m\n5m fail a 100% *"})
+    void a_plan_that_is_not_written_warms_no_cache(String events) {
+        assertThat(lastShares("""
+                edge a weight=100 warm=95%% cold=20%%
+                edge b warm=95%% cold=20%%
+                origin o capacity=45%%
+                50s api dns1 fails
+                %s
+                5m10s api dns1 works
+                end 6m
+                """.formatted(events)).get("b")).isBetween(4_700, 5_000);
+    }
+
+    @Test
+    void a_cdn_keeps_its_cache_when_its_failover_is_withdrawn() {
+        assertThat(lastShares("""
+                edge a weight=10 warm=95% cold=20%
+                edge b weight=90 warm=95% cold=20%
+                origin o capacity=10%
+                30s api dns1 fails
+                1m fail a 100% *
+                2m fail a 0% *
+                3m api dns1 works
+                4m fail b 100% *
+                end 5m
+                """)).containsOnlyKeys("a");
+    }
+
     private static String alarms(String text) {
         return Judge.run(CaseText.read("region default 100%\n" + text)).alarms().toString();
     }
