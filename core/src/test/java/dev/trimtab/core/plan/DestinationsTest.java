@@ -9,8 +9,10 @@ import static dev.trimtab.core.plan.PlanBench.SORRY;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimtab.builder.Specs;
+import dev.trimtab.core.health.Verdict;
 import dev.trimtab.core.health.Verdict.State;
 import dev.trimtab.core.name.CdnId;
+import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.name.Shares;
 import java.time.Duration;
 import java.util.List;
@@ -24,6 +26,22 @@ class DestinationsTest {
     private static final Duration MOMENT = Duration.ofSeconds(10);
 
     private final PlanBench bench = new PlanBench();
+
+    @Test
+    void the_end_of_a_split_does_not_travel_with_a_failover_in_another_region() {
+        PlanBench split = new PlanBench(Map.of(PlanBench.EU, 5_000, RegionId.DEFAULT, 5_000));
+        split.edge(A, 50);
+        split.edge(B, 50);
+        split.round();
+        split.division = ShareDivision.ONE_OF;
+        split.says(PlanBench.EU, A, Verdict.State.UNHEALTHY, 1);
+        split.current = split.current.map(plan -> plan.with(PlanBench.EU, Shares.inProportion(Map.of(A, 1L))));
+
+        Plan failover = split.offered().wanted().orElseThrow();
+
+        assertThat(failover.in(PlanBench.EU).bp()).containsOnlyKeys(B);
+        assertThat(failover.in(RegionId.DEFAULT).bp()).isEqualTo(Map.of(A, 5_000, B, 5_000));
+    }
 
     @Test
     void standbys_get_users_in_the_fallback_order() {
