@@ -176,7 +176,7 @@ final class PlanTakeover {
                 memory.drift()));
     }
 
-    /** Users whom DNS does not send yet warm no cache. Otherwise the parts of a failover would pile up, and arrive as one. */
+    /** A cache does not warm up until its new share is written. Otherwise the parts of a failover would pile up, and arrive as one. */
     private static TargetStates withCachesPaused(
             TargetStates known, Plan accepted, Plan served, Instant since, Instant now) {
         TreeMap<TargetStates.Key, StateWithRelapses> states = new TreeMap<>(known.byRegionAndCdn());

@@ -464,15 +464,20 @@ public final class Planner {
     private Predicate<Target> neededLater(CapacityLimits room, Plan base, List<Allocation.Users> waiting) {
         Allocation direct = new Allocation(situation, room, base).with(CapacityLimits.Use.DIRECT);
         direct.move(waiting);
+        return to -> direct.shares(to.region()).of(to.cdn()) > to.shareIn(base)
+                || (to.healthy() && cachesBetterThanOneInUse(to) && originFullWhenWarm(base, waiting));
+    }
+
+    private boolean cachesBetterThanOneInUse(Target edge) {
+        return situation
+                .probed(edge.region())
+                .anyMatch(other -> other.heldBp() > 0 && !other.leaving() && edge.cachesBetterThan(other));
+    }
+
+    private boolean originFullWhenWarm(Plan base, List<Allocation.Users> waiting) {
         Allocation warm = new Allocation(situation, CapacityLimits.whenWarm(situation), base);
         warm.move(waiting);
-        return to -> direct.shares(to.region()).of(to.cdn()) > to.shareIn(base)
-                || (warm.fillsOrigin()
-                        && to.healthy()
-                        && situation
-                                .probed(to.region())
-                                .anyMatch(
-                                        other -> other.heldBp() > 0 && !other.leaving() && to.cachesBetterThan(other)));
+        return warm.fillsOrigin();
     }
 
     /** Moves that a limit shortens go in whole parts. In regions with room for all who leave, all of them go. */

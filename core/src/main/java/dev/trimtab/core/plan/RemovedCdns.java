@@ -16,7 +16,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * The users of CDNs that are no longer targets of a name. The address of such a CDN is unknown, so nobody probes it and no new plan can
+ * The users of CDNs that are no longer targets of a name. The address of such a CDN is unknown, so no agent probes it and no new plan can
  * contain it: all its users go with the name's next write.
  *
  * @param notes told why they stay or leave
@@ -68,7 +68,7 @@ record RemovedCdns(Situation situation, CapacityLimits limits, BiConsumer<Region
     private List<List<CdnId>> destinations(RegionId region, Refused refused) {
         List<List<CdnId>> allowed = ranked(region, refused);
         List<List<CdnId>> to = allowed.isEmpty() ? ranked(region, Refused.NOTHING) : allowed;
-        // An overload would also hit the other regions.
+        // Users who fit nowhere go to CDNs last seen failing: an overload would also hit the other regions.
         List<List<CdnId>> overflow = new Departures(situation, region, Refused.NOTHING).ranked(Target::mayStillFail);
         return to.isEmpty()
                 ? List.of(whenAllFail(region))

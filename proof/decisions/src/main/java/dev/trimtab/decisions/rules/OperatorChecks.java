@@ -67,12 +67,12 @@ final class OperatorChecks implements Check {
         }
     }
 
-    /** Nobody sees a recovery in a silent region. */
+    /** The controller cannot detect a recovery in a region without a quorum. */
     private static boolean seenToWork(Situation now, String region, String cdn) {
         return now.works(region, cdn, 180 + now.silentFor(region));
     }
 
-    /** All users of a removed CDN leave in one write, so a limit or one region may keep all of them. Nobody probes it meanwhile. */
+    /** All users of a removed CDN leave in one write, so a limit or one region may keep all of them. No agent probes it meanwhile. */
     static boolean removedMayStay(Situation now, String cdn) {
         return now.configuration().cdn(cdn).isEmpty()
                 && (now.configuration().cdns().stream().anyMatch(Cdn::limited) || !everywhere(now, cdn));
