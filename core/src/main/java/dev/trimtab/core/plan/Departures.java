@@ -13,6 +13,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -185,8 +187,13 @@ final class Departures {
                         && TargetComparison.clearlyBetter(failing, other.verdict())
                         && originWaitsUntil(failing, other).isEmpty());
         Predicate<Target> unproven = other -> awaitsProbe(failing, other);
-        Optional<Target> awaited = awaitedEdge(ranked(unproven.or(better)), unproven);
-        List<List<CdnId>> to = ranked(unproven.negate().and(better).and(other -> other.edge() || awaited.isEmpty()));
+        List<Target> order = flat(ranked(unproven.or(better))).toList();
+        List<Target> now = order.stream()
+                .takeWhile(to -> awaitedEdge(order, to, unproven).isEmpty())
+                .toList();
+        Optional<Target> awaited =
+                order.stream().skip(now.size()).findFirst().flatMap(to -> awaitedEdge(order, to, unproven));
+        List<List<CdnId>> to = ranked(unproven.negate().and(now::contains));
         return leave(from, from.heldBp(), to, () -> Optional.of(keeps + whyStay(from, awaited)));
     }
 
@@ -205,7 +212,7 @@ final class Departures {
                     + others.stream().map(proof).collect(Collectors.joining("; ")) + ")";
         }
         if (awaited.isPresent()) {
-            return " until the next probe of " + awaited.get() + ", which comes before an origin ("
+            return " until the next probe of " + awaited.get() + ", which may serve users better ("
                     + proof.apply(awaited.get()) + ")";
         }
         for (Target other : others) {
@@ -250,16 +257,13 @@ final class Departures {
     }
 
     /**
-     * An unproven edge that comes before a proven origin. The origin waits for the edge's next probe: otherwise the
-     * order in which reports arrive would decide whether users bypass all CDNs.
+     * An unproven edge that comes before an origin, or before an edge with far more errors. These wait for its next probe:
+     * otherwise the order in which reports arrive would decide where users go.
      */
-    private Optional<Target> awaitedEdge(List<List<CdnId>> order, Predicate<Target> unproven) {
-        List<List<CdnId>> edges = order.stream()
-                .takeWhile(group -> group.stream().map(this::target).allMatch(Target::edge))
-                .toList();
-        return edges.size() == order.size()
-                ? Optional.empty()
-                : flat(edges).filter(unproven).findFirst();
+    private static Optional<Target> awaitedEdge(List<Target> order, Target to, Predicate<Target> unproven) {
+        return order.subList(0, order.indexOf(to)).stream()
+                .filter(edge -> (!to.edge() || failsFarLess(edge, to)) && unproven.test(edge))
+                .findFirst();
     }
 
     /**
@@ -484,18 +488,21 @@ final class Departures {
         return Math.max(Math.min(least, held), held - step);
     }
 
-    /** What partial moves have taken from a target. If it had the users of others, too, these have got them back. */
+    /**
+     * What partial moves have taken from a target. If it had the users of others, too, its configured share does not show that.
+     * Then the shares count that these have got back or, for errors, all that better edges carry.
+     */
     private int movedBp(Target from) {
-        int back = from.state() instanceof TargetState.Eased
-                ? targets()
-                        .filter(to -> (to.returning()
-                                        || (to.state() instanceof TargetState.Out
-                                                && to.returns().asksFirst()))
-                                && alternative(from, to))
-                        .mapToInt(Target::heldBp)
-                        .sum()
-                : 0;
-        return Math.max(back, from.configuredBp() - from.heldBp());
+        boolean errorsForOthers =
+                from.heldBp() > from.configuredBp() && !from.verdict().slowOnly();
+        Predicate<Target> carries = to -> to.returning()
+                || (to.state() instanceof TargetState.Out && to.returns().asksFirst())
+                || (errorsForOthers && TargetComparison.likelyGain(from.verdict(), to.verdict()));
+        int carried = targets()
+                .filter(to -> from.state() instanceof TargetState.Eased && carries.test(to) && alternative(from, to))
+                .mapToInt(Target::heldBp)
+                .sum();
+        return Math.max(carried, from.configuredBp() - from.heldBp());
     }
 
     private boolean inSteps(Target from) {
@@ -548,22 +555,29 @@ final class Departures {
         SORRY_PAGE
     }
 
+    private record Place(Rank rank, int betterEdges) {
+        static final Comparator<Place> BEST_FIRST =
+                Comparator.comparing(Place::rank).thenComparingInt(Place::betterEdges);
+    }
+
     /** Targets that may take users, in groups, the best first. */
     List<List<CdnId>> ranked(Predicate<Target> may) {
         return ranked(may, to -> to.in() || (to.returning() && to.healthy()));
     }
 
     private List<List<CdnId>> ranked(Predicate<Target> may, Predicate<Target> inUse) {
-        Map<Rank, List<CdnId>> byRank = targets()
+        List<Target> all = targets()
                 .filter(may)
                 .filter(to -> !refused.refuses(to) && to.barred().isEmpty() && (!to.drained() || to.lastResort()))
+                .toList();
+        Map<Place, List<CdnId>> byPlace = all.stream()
                 .collect(Collectors.groupingBy(
-                        to -> rank(to, inUse.test(to) && !to.ending()),
-                        TreeMap::new,
+                        to -> place(to, all, inUse),
+                        () -> new TreeMap<>(Place.BEST_FIRST),
                         Collectors.mapping(Target::cdn, Collectors.toList())));
         List<List<CdnId>> groups = new ArrayList<>();
-        byRank.forEach((rank, cdns) -> {
-            if (rank == Rank.IN_USE) {
+        byPlace.forEach((place, cdns) -> {
+            if (place.rank() == Rank.IN_USE) {
                 groups.add(cdns);
             } else {
                 situation.name().fallbackOrder().stream()
@@ -574,6 +588,31 @@ final class Departures {
         return groups;
     }
 
+    /** Whatever its own rank is, a target comes after the edges that fail far less. A first plan keeps to the weights. */
+    private Place place(Target to, List<Target> all, Predicate<Target> inUse) {
+        Rank last = rank(to, inUse.test(to));
+        int betterEdges = 0;
+        for (Target edge : all) {
+            if (situation.current().isPresent() && failsFarLess(edge, to)) {
+                last = Collections.max(List.of(last, rank(edge, inUse.test(edge))));
+                betterEdges++;
+            }
+        }
+        return new Place(last, betterEdges);
+    }
+
+    /** A target that users have left may be HEALTHY for a moment between its errors. It comes only after edges that have none. */
+    private static boolean failsFarLess(Target edge, Target other) {
+        boolean inDoubt = other.is(Verdict.State.DEGRADED)
+                || (!other.in() && edge.healthy() && !TargetComparison.hasErrors(edge.verdict()));
+        return inDoubt
+                && TargetComparison.failsFarMore(other.verdict(), edge.verdict())
+                && edge.edge()
+                && edge.usable()
+                && !edge.drained()
+                && !edge.ending();
+    }
+
     private static Rank rank(Target to, boolean in) {
         if (to.mayStillFail() || to.failsWhereKnown()) {
             return Rank.PROBABLY_DEAD;
@@ -581,7 +620,7 @@ final class Departures {
         if (to.drained() || (to.edge() && to.ending())) {
             return Rank.DOUBTFUL;
         }
-        if (in && to.weight() > 0 && !to.sorryPage()) {
+        if (in && to.weight() > 0 && !to.sorryPage() && !to.ending()) {
             return Rank.IN_USE;
         }
         return switch (to.spec().kind()) {

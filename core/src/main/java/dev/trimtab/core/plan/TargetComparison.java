@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -203,6 +204,16 @@ public final class TargetComparison {
                         > period.apply(other.evidence()).ratio());
     }
 
+    /** Whether a target is certainly the worse of two destinations. The whole window decides, so a few lucky probes do not. */
+    static boolean failsFarMore(Verdict target, Verdict other) {
+        ProbeCounts own = target.evidence().window();
+        ProbeCounts others = other.evidence().window();
+        return halfAsOften(own, others)
+                && lowerBound(own, others, GAIN_999) >= GAIN_MIN
+                && target.evidence().present().ratio()
+                        > other.evidence().present().ratio();
+    }
+
     /** Whether a target fails more often than normal, if only in one network. */
     static boolean hasErrors(Verdict target) {
         return periodsWithErrors(target.evidence()).findAny().isPresent();
@@ -261,9 +272,11 @@ public final class TargetComparison {
                 && left.typicalMillis() - taken.typicalMillis() >= LATENCY_SAVED_MILLIS;
     }
 
-    /** Whether so many requests fail that more than half of the users should leave. */
+    /** Whether so many requests fail that more than half of the users should leave. A fault of {@code to} that is over does not count. */
     static boolean large(Verdict from, Verdict to) {
-        return lowerBound(from.evidence().trimmed(), to.evidence().halfHour(), GAIN_80) >= LARGE;
+        Evidence taken = to.evidence();
+        Predicate<ProbeCounts> farBetter = probes -> lowerBound(from.evidence().trimmed(), probes, GAIN_80) >= LARGE;
+        return farBetter.test(taken.halfHour()) || (farBetter.test(taken.trimmed()) && farBetter.test(taken.window()));
     }
 
     /** Whether the newest probes make a gain likely. Enough to join a region where the gain is proven. */

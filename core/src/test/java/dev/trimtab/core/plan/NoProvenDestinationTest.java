@@ -105,7 +105,7 @@ class NoProvenDestinationTest {
 
         assertThat(bench.share(A)).isEqualTo(7_000);
         assertThat(bench.reasons)
-                .contains("a keeps 70 % until the next probe of b, which comes before an origin (b passed in 1 of 3"
+                .contains("a keeps 70 % until the next probe of b, which may serve users better (b passed in 1 of 3"
                         + " networks after a began to fail, 2 needed)");
 
         passed(B, 2);
