@@ -1135,6 +1135,34 @@ class ExpectedSharesTest {
                 """)).containsOnlyKeys("a");
     }
 
+    @Test
+    void a_cdn_with_errors_and_the_users_of_others_is_left_in_few_steps() {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50
+                edge c weight=100
+                395s slow c 500% *
+                710s drain d a * until 2h
+                899s fail b 30% *
+                seed 142
+                end 24m
+                """)).containsEntry("b", 1_250);
+    }
+
+    @Test
+    void an_outage_of_the_destination_that_is_over_does_not_limit_a_partial_move() {
+        assertThat(lastShares("""
+                settings default networks=5
+                edge a weight=20
+                edge b
+                586s fail a 35% *
+                613s fail b 100% *
+                1013s fail b 0% *
+                seed 227
+                end 34m
+                """)).containsEntry("a", 1_000);
+    }
+
     private static String alarms(String text) {
         return Judge.run(CaseText.read("region default 100%\n" + text)).alarms().toString();
     }

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 
-/** Makes a case from a seed: an installation as operators run it, half an hour with faults and operators, and a calm end. */
+/** Makes a case from a seed: an installation as operators run it, up to an hour with faults and operators, and a calm end. */
 public final class CaseGenerator {
     private static final List<String> COUNTRIES = List.of("de", "fr", "us", "jp");
     private static final List<String> EDGES = List.of("a", "b", "c", "d");
@@ -19,6 +19,9 @@ public final class CaseGenerator {
 
     /** Seconds that everything lasts at least. */
     private static final int SHORTEST = 20;
+
+    /** Seconds with faults in a case that has {@link #longFaults}. */
+    private static final int LONG = 3_600;
 
     private final long seed;
     private final SeededRandom random;
@@ -37,11 +40,16 @@ public final class CaseGenerator {
         this.seed = seed;
         this.configuration = configuration(seed);
         this.random = SeededRandom.of(seed, "events");
-        this.busy = random.pick(List.of(600, 1_200, 1_800));
+        int usual = random.pick(List.of(600, 1_200, 1_800));
+        this.busy = isLong(seed) ? LONG : usual;
     }
 
     public static Case of(long seed) {
         return new CaseGenerator(seed).generate();
+    }
+
+    private static boolean isLong(long seed) {
+        return SeededRandom.of(seed, "long").chance(0.1);
     }
 
     // ---- the installation
@@ -54,7 +62,8 @@ public final class CaseGenerator {
         List<String> names = random.chance(0.1)
                 ? List.of(Configuration.CHECKED, Configuration.CHECKED + 2)
                 : List.of(Configuration.CHECKED);
-        return new Configuration(probed(settings(random), seed), regions, cdns(random, regions), providers, names);
+        return new Configuration(
+                probed(settings(random, seed), seed), regions, cdns(random, regions), providers, names);
     }
 
     private static Settings probed(Settings settings, long seed) {
@@ -63,14 +72,14 @@ public final class CaseGenerator {
                 .with("probes", random.pick(List.of(1, 1, 1, 1, 2, 3)));
     }
 
-    private static Settings settings(SeededRandom random) {
+    private static Settings settings(SeededRandom random, long seed) {
         Settings settings = random.chance(0.88) ? Settings.FAST : Settings.DEFAULT;
         if (random.chance(0.1)) {
             return settings.with("failback", "manual");
         }
         if (random.chance(0.08)) {
             // Long enough for one complete return.
-            int from = random.between(5, 40);
+            int from = random.between(5, 40) + (isLong(seed) ? LONG / 120 : 0);
             return settings.with("failback", "window")
                     .with("windowFrom", from)
                     .with("windowTo", from + (int) settings.settles() / 60 + 10);
@@ -137,6 +146,9 @@ public final class CaseGenerator {
     // ---- what happens
 
     private Case generate() {
+        if (busy == LONG) {
+            configuration.cdns().forEach(this::longFaults);
+        }
         int count = random.pick(List.of(2, 3, 4, 6, 8, 10));
         for (int i = 0; i < count; i++) {
             int t = random.between(0, busy - SHORTEST);
@@ -145,6 +157,7 @@ public final class CaseGenerator {
             happen(t, until);
         }
         narrowFaults();
+        restarts();
         long end = busy + configuration.settings().settles() + 600;
         if (configuration.settings().failback().equals("window")) {
             end = Math.max(end, 60L * configuration.settings().windowTo());
@@ -164,9 +177,7 @@ public final class CaseGenerator {
         } else if (kind <= 44) {
             fail(cdn, t, until, random.pick(List.of(3, 6, 10, 20, 35, 50)) / 100.0);
         } else if (kind <= 48) {
-            List<String> where = where();
-            events.add(new CaseEvent.Slow(t, cdn.name(), random.pick(List.of(2, 5, 20)), where));
-            events.add(new CaseEvent.Slow(until, cdn.name(), 1, where));
+            slow(cdn, t, until);
         } else if (kind <= 60) {
             String id = "d" + ++interventions;
             events.add(new CaseEvent.Drain(t, id, cdn.name(), where(), until));
@@ -208,6 +219,23 @@ public final class CaseGenerator {
         }
     }
 
+    /** They overlap at several CDNs for long enough that the controller must know which one is best. */
+    private void longFaults(Cdn cdn) {
+        int t = random.between(0, busy / 2);
+        int until = Math.min(busy, t + random.pick(List.of(900, 1_800, busy)));
+        if (random.chance(0.2)) {
+            slow(cdn, t, until);
+        } else if (random.chance(0.75)) {
+            fail(cdn, t, until, random.pick(List.of(8, 15, 30, 35, 50, 100, 100)) / 100.0);
+        }
+    }
+
+    private void slow(Cdn cdn, int t, int until) {
+        List<String> where = where();
+        events.add(new CaseEvent.Slow(t, cdn.name(), random.pick(List.of(2, 5, 20)), where));
+        events.add(new CaseEvent.Slow(until, cdn.name(), 1, where));
+    }
+
     /** One region or, with an empty list, all. */
     private List<String> where() {
         int region = random.between(0, configuration.regions().size());
@@ -240,6 +268,16 @@ public final class CaseGenerator {
             configuration.settings().probeNames().stream()
                     .filter(page -> random.chance(0.35))
                     .forEach(page -> failOnly(page, 1));
+        }
+    }
+
+    /** Soon after other events, when the controller has most to forget. */
+    private void restarts() {
+        SeededRandom when = SeededRandom.of(seed, "restarts");
+        List<CaseEvent> others = List.copyOf(events);
+        int count = others.isEmpty() ? 0 : when.pick(List.of(0, 0, 0, 0, 1, 3));
+        for (int i = 0; i < count; i++) {
+            events.add(new CaseEvent.Restart(when.pick(others).t() + when.between(1, 200)));
         }
     }
 

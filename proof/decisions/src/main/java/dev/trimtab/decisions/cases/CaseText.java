@@ -147,6 +147,7 @@ public final class CaseText {
             case "freeze" -> events.add(new CaseEvent.Freeze(t, word.apply(1), word.apply(2), seconds(word.apply(4))));
             case "end" -> events.add(new CaseEvent.End(t, word.apply(1)));
             case "approve" -> events.add(new CaseEvent.Approve(t));
+            case "restart" -> events.add(new CaseEvent.Restart(t));
             default -> throw new IllegalArgumentException("unknown event " + words);
         }
     }
@@ -281,6 +282,7 @@ public final class CaseText {
                 "freeze " + freeze.id() + " " + freeze.scope() + " until " + time(freeze.until());
             case CaseEvent.End end -> "end " + end.id();
             case CaseEvent.Approve approve -> "approve";
+            case CaseEvent.Restart restart -> "restart";
         };
     }
 

@@ -70,7 +70,8 @@ public final class Judge {
 
     /** Checks the rules that need one run. */
     static void check(Case played, Trace trace, Findings findings) {
-        List<Check> checks = List.of(new FailoverChecks(trace), new OperatorChecks(), new ReturnChecks());
+        List<Check> checks =
+                List.of(new FailoverChecks(trace), new PartialFaultChecks(), new OperatorChecks(), new ReturnChecks());
         Situation last = Situation.replay(played, trace, now -> {
             WholeCaseChecks.overload(now, findings);
             now.regions().forEach(region -> checks.forEach(check -> check.check(now, region, findings)));

@@ -23,6 +23,10 @@ public enum Rule {
     RELIEVED("Users leave a CDN that has too many of them when another one works and has room."),
     REASON("When users have to stay on a dead CDN, an alarm names the cause."),
 
+    // Partial faults
+    WORSE("No users are sent to a CDN with many errors while one without errors has room."),
+    MANY_ERRORS("Users leave a CDN with many errors in a few steps when one without errors has room."),
+
     // Operators
     DRAINED("A drained or removed CDN has no users when another one works and has room."),
     LAST_EDGE("A drain that leaves a region without a working edge is refused."),

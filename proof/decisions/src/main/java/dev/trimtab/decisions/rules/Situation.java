@@ -68,6 +68,7 @@ final class Situation {
     private final List<CaseEvent.Drain> drainsBegun = new ArrayList<>();
     private long providerFailed = ALWAYS;
     private long approvedAt = ALWAYS;
+    private long startedAt = ALWAYS;
     private double demand = 1;
     private boolean demandChanged;
     private final Set<String> openGates = new HashSet<>();
@@ -188,6 +189,7 @@ final class Situation {
             case CaseEvent.Freeze freeze -> begin(freeze.id(), freeze, freeze.until());
             case CaseEvent.End end -> interventions.remove(end.id());
             case CaseEvent.Approve approve -> approvedAt = event.t();
+            case CaseEvent.Restart restart -> startedAt = event.t();
         }
     }
 
@@ -261,6 +263,11 @@ final class Situation {
     /** Whether the configuration or the demand has ever changed. */
     boolean reconfigured() {
         return configuredAt > ALWAYS || demandChanged;
+    }
+
+    /** Whether the controller has run for this many seconds. */
+    boolean runsFor(long seconds) {
+        return t - startedAt >= seconds;
     }
 
     long approvedAt() {

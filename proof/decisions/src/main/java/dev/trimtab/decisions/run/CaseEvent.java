@@ -21,7 +21,8 @@ import org.jspecify.annotations.Nullable;
     @JsonSubTypes.Type(value = CaseEvent.Pin.class, name = "pin"),
     @JsonSubTypes.Type(value = CaseEvent.Freeze.class, name = "freeze"),
     @JsonSubTypes.Type(value = CaseEvent.End.class, name = "end"),
-    @JsonSubTypes.Type(value = CaseEvent.Approve.class, name = "approve")
+    @JsonSubTypes.Type(value = CaseEvent.Approve.class, name = "approve"),
+    @JsonSubTypes.Type(value = CaseEvent.Restart.class, name = "restart")
 })
 public sealed interface CaseEvent {
     long t();
@@ -116,4 +117,7 @@ public sealed interface CaseEvent {
 
     /** An operator approves the plan that waits for it, if any. */
     record Approve(long t) implements CaseEvent {}
+
+    /** The controller starts again, and knows only what it has stored. Reports reach it after its first round. */
+    record Restart(long t) implements CaseEvent {}
 }

@@ -59,7 +59,7 @@ public final class EngineRun {
     private final SimWorld world;
     private final Set<String> openGates = new HashSet<>();
     private final Agents agents;
-    private final SimController controller;
+    private SimController controller;
     private boolean gatesRefuse;
     private Spec spec;
     private long second = -SETTLING;
@@ -188,6 +188,11 @@ public final class EngineRun {
                         .filter(decision -> decision.disposition() == Decision.Disposition.AWAIT_APPROVAL)
                         .flatMap(Decision::wanted)
                         .ifPresent(plan -> controller.loop().approve(name, plan.digest()));
+            case CaseEvent.Restart restart -> {
+                world.election().expire();
+                controller = world.controller(controller.id(), spec, this::recordAlarm);
+                record(controller.compete(now()));
+            }
         }
     }
 

@@ -55,6 +55,11 @@ class RulesTest {
                         TWO_EDGES + "8m fail a 100% *\nend 12m",
                         "-5m default a=50 b=50, 8m10s default a=40 b=60, 9m default a=30 b=70, 10m default a=20 b=80"),
                 arguments(
+                        Rule.WORSE,
+                        TWO_EDGES + "edge c\n1m fail b 35% *\n10m fail a 100% *\nend 11m",
+                        "-5m default a=50 b=50, 10m10s default b=100"),
+                arguments(Rule.MANY_ERRORS, TWO_EDGES + "1m fail b 35% *\nend 30m", "-5m default a=50 b=50"),
+                arguments(
                         Rule.FEW_ERRORS,
                         TWO_EDGES + "1m fail b 5% *\n8m fail a 100% *\nend 14m",
                         "-5m default a=50 b=50"),
