@@ -27,6 +27,9 @@ public final class NextMove {
             }
             next.add(target.verdict().sameUseSince(), situation.name().ttl());
             next.add(target.verdict().sameUseSince(), next.failback.holdDownMax());
+            if (target.returning()) {
+                next.add(target.returns().probedEnoughAt(), Duration.ZERO);
+            }
         }
         situation.targetStates().byRegionAndCdn().values().forEach(next::addWaits);
         situation.changed().ifPresent(next::addPauses);
@@ -92,6 +95,7 @@ public final class NextMove {
             }
             case TargetState.Eased eased -> {
                 add(eased.steppedAt(), failback.stepEvery());
+                add(eased.steppedAt(), ReturnConditions.SLOWER_WAIT);
                 eased.cleanSince().ifPresent(this::addClean);
             }
             case TargetState.Returning returning -> {

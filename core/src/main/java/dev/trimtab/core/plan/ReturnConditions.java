@@ -9,6 +9,7 @@ import dev.trimtab.core.spec.FailbackSpec;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -33,6 +34,9 @@ final class ReturnConditions {
     /** How long a target must be healthy before users return early, because others serve them worse. */
     static final Duration WORSE_AFTER = Duration.ofMinutes(5);
 
+    /** How long after a partial move users wait for a CDN that is much slower than others, if its usual latency is in doubt. */
+    static final Duration SLOWER_WAIT = Duration.ofDays(1);
+
     private final Target target;
     private final Situation situation;
     private final FailbackSpec failback;
@@ -55,9 +59,8 @@ final class ReturnConditions {
 
     /** Whether users left the target, and it may get more of them now. */
     boolean mayGrow() {
-        return (target.returning() ? works() : over(target.state()) && !slow())
+        return (target.returning() ? works() && situation.reached(probedEnoughAt()) : over(target.state()) && !slow())
                 && (stepDue() || asksFirst())
-                && stillDownIn().isEmpty()
                 && !othersBeginSoon()
                 && !reliefUnderWay()
                 && windowOpen()
@@ -65,7 +68,47 @@ final class ReturnConditions {
                 && !situation.pinned(target.region())
                 && !target.drained()
                 && target.barred().isEmpty()
-                && SignalGate.holds(target).isEmpty();
+                && doubt().isEmpty();
+    }
+
+    /** After a restart or a gap in the reports, the first few probes cannot show a partial fault. The next step waits for more. */
+    Instant probedEnoughAt() {
+        Duration window = situation.name().detect().window();
+        return target.verdict().sameUseSince().plus(Collections.min(List.of(window, failback.stepEvery())));
+    }
+
+    /** Why users do not return although the verdict would allow it. */
+    private Optional<String> doubt() {
+        return stillDownIn()
+                .map(network -> "it is down in network " + network + atTheLatest(networkWaitEnds()))
+                .or(this::stillSlower)
+                .or(() -> SignalGate.holds(target));
+    }
+
+    /**
+     * A controller that starts after a partial move learns the present latency as the usual one, so only another CDN can show
+     * that this one is still slow. The wait has an end, because it may always have been slower.
+     */
+    private Optional<String> stillSlower() {
+        if (!(target.state() instanceof TargetState.Eased eased)
+                || !target.verdict().sameUseSince().isAfter(eased.steppedAt())
+                || situation.reached(eased.steppedAt().plus(SLOWER_WAIT))
+                || situation.originStandsIn(target.region())) {
+            return Optional.empty();
+        }
+        return situation
+                .probed(target.region())
+                .filter(other -> other.edge() && other.usable() && other.heldBp() > other.configuredBp())
+                .filter(other -> TargetComparison.muchFaster(
+                        target.verdict().evidence(), other.verdict().evidence()))
+                .findFirst()
+                .map(other -> "it needs " + target.verdict().evidence().typicalMillis() + " ms and " + other + " only "
+                        + other.verdict().evidence().typicalMillis() + " ms"
+                        + atTheLatest(eased.steppedAt().plus(SLOWER_WAIT)));
+    }
+
+    private static String atTheLatest(Instant end) {
+        return " (until " + end.truncatedTo(ChronoUnit.SECONDS) + " at the latest)";
     }
 
     /**
@@ -117,9 +160,8 @@ final class ReturnConditions {
         return (target.returning()
                         ? target.healthy()
                         : target.state().returnsAt().isPresent() && !asksFirst())
-                && stillDownIn().isEmpty()
                 && windowOpen()
-                && SignalGate.holds(target).isEmpty();
+                && doubt().isEmpty();
     }
 
     /** Whether a return begins only with an operator's approval. It is offered between the steps of others, too. */
@@ -248,9 +290,8 @@ final class ReturnConditions {
                 Optional.of(target + " is reduced to " + held
                         + (target.ending() ? never : missing(eased) + missingWindow()));
             case TargetState.Returning returning ->
-                Optional.of(target + " returns in steps, now " + held
-                        + (works() ? "" : ", waiting until it is healthy and not slow") + missingNetworkOrSignal()
-                        + missingWindow());
+                Optional.of(
+                        target + " returns in steps, now " + held + missingForStep() + doubtText() + missingWindow());
             case TargetState.In in -> Optional.empty();
             case TargetState.Drained drained -> Optional.empty();
         };
@@ -269,7 +310,7 @@ final class ReturnConditions {
                         target.verdict().evidence().latencyFactor(),
                         TargetComparison.LATENCY_LIMIT)
                 : stepDue() && !reliefUnderWay() ? "" : " and waits for the next step";
-        return " has completed its hold-down" + missing + missingNetworkOrSignal();
+        return " has completed its hold-down" + missing + doubtText();
     }
 
     private String missing(TargetState.Eased eased) {
@@ -278,20 +319,24 @@ final class ReturnConditions {
                         .orElseGet(() -> target.healthy()
                                 ? " until its probes pass as often as usual"
                                 : ": " + target.verdict().reason())
-                + (over(eased) ? missingNetworkOrSignal() : "");
+                + (over(eased) ? doubtText() : "");
     }
 
     private static String holdDownEnd(Instant at) {
         return at.truncatedTo(ChronoUnit.SECONDS) + " (hold-down)";
     }
 
-    private String missingNetworkOrSignal() {
-        return stillDownIn()
-                .map(network -> "it is down in network " + network + " (until "
-                        + networkWaitEnds().truncatedTo(ChronoUnit.SECONDS) + " at the latest)")
-                .or(() -> SignalGate.holds(target))
-                .map(why -> ", waiting because " + why)
-                .orElse("");
+    private String missingForStep() {
+        if (!works()) {
+            return ", waiting until it is healthy and not slow";
+        }
+        return situation.reached(probedEnoughAt())
+                ? ""
+                : ", waiting for more probes until " + probedEnoughAt().truncatedTo(ChronoUnit.SECONDS);
+    }
+
+    private String doubtText() {
+        return doubt().map(why -> ", waiting because " + why).orElse("");
     }
 
     /** When the window for returns opens; empty while it is open. */

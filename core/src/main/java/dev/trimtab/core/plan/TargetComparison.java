@@ -266,7 +266,7 @@ public final class TargetComparison {
                 || taken.fresh().ratio() - left.fresh().ratio() >= GAIN_MIN;
     }
 
-    private static boolean muchFaster(Evidence left, Evidence taken) {
+    static boolean muchFaster(Evidence left, Evidence taken) {
         return taken.typicalMillis() > 0
                 && left.typicalMillis() >= LATENCY_TIMES * taken.typicalMillis()
                 && left.typicalMillis() - taken.typicalMillis() >= LATENCY_SAVED_MILLIS;

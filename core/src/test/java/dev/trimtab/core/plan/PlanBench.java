@@ -139,9 +139,9 @@ final class PlanBench {
                         (100 * latencyFactor));
         String fails = newest + " and " + halfHour + " failed";
         verdicts.computeIfAbsent(region, it -> new TreeMap<>())
-                .put(
+                .compute(
                         cdn,
-                        new Verdict(
+                        (id, old) -> new Verdict(
                                 new TargetId(NAME, cdn),
                                 region,
                                 state,
@@ -153,7 +153,8 @@ final class PlanBench {
                                 state + ": " + fails,
                                 Attribution.NONE,
                                 evidence,
-                                RecoveryProof.ASSUMED));
+                                RecoveryProof.ASSUMED,
+                                old != null && old.state().usable() == state.usable() ? old.sameUseSince() : now));
     }
 
     /** Proof that a CDN works since others failed; assumed for verdicts that a test sets. */
