@@ -165,6 +165,42 @@ final class Allocation {
         return left;
     }
 
+    /**
+     * Moves users whom the origin keeps on dead edges, within {@link CapacityLimits#duringOutage}.
+     * Returns those who stay.
+     */
+    List<Users> moveOffDeadEdges(List<Users> waiting) {
+        if (!fillsOrigin()) {
+            return waiting;
+        }
+        Allocation more = new Allocation(situation, limits.duringOutage(), use, shares);
+        more.move(waiting.stream()
+                .filter(users -> situation
+                        .target(users.region(), users.from().orElseThrow())
+                        .deadEdge())
+                .map(this::toWarmEdges)
+                .toList());
+        shares.putAll(more.shares);
+        return waiting.stream()
+                .map(users -> users.left(
+                        Math.min(users.bp(), heldBp(users.region(), users.from().orElseThrow()))))
+                .filter(users -> users.bp() > 0)
+                .toList();
+    }
+
+    /** Where a cache, or a better one, has yet to warm up, waiting makes room without the headroom. */
+    private Users toWarmEdges(Users users) {
+        List<Target> cold = users.to().stream()
+                .flatMap(List::stream)
+                .map(cdn -> situation.target(users.region(), cdn))
+                .filter(to -> !to.warmEdge())
+                .toList();
+        return users.toward(without(users.to(), cdn -> {
+            Target to = situation.target(users.region(), cdn);
+            return !to.warmEdge() || cold.stream().anyMatch(other -> other.cachesBetterThan(to));
+        }));
+    }
+
     private Users usersOf(Target from, List<List<CdnId>> to) {
         return new Users(from.region(), Optional.of(from.cdn()), heldBp(from.region(), from.cdn()), to);
     }
@@ -177,8 +213,7 @@ final class Allocation {
                 .map(from -> usersOf(from, without(others.apply(from), cdn -> {
                     Target to = situation.target(from.region(), cdn);
                     return !to.cachesBetterThan(from)
-                            || to.cacheUnused()
-                            || to.warmsUp()
+                            || !to.warmEdge()
                             || situation.regions().stream()
                                     .anyMatch(region ->
                                             situation.target(region, cdn).leaving());

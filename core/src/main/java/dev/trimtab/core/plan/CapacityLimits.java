@@ -171,6 +171,26 @@ public final class CapacityLimits {
         return new CapacityLimits(this, start);
     }
 
+    /**
+     * For users who would have to stay on a dead edge. Its misses reach the origin only if it recovers, so they may use the
+     * headroom. All other load stays within the limit.
+     */
+    public CapacityLimits duringOutage() {
+        CapacityLimits outage = new CapacityLimits(this, tolerated);
+        outage.limits.removeIf(Limit::origin);
+        for (Limit limit : ofOrigins()) {
+            TreeMap<RegionId, SortedMap<CdnId, Double>> present = new TreeMap<>();
+            limit.cost().forEach((region, all) -> {
+                TreeMap<CdnId, Double> working = new TreeMap<>(all);
+                working.keySet().removeIf(cdn -> situation.target(region, cdn).deadEdge());
+                present.put(region, working);
+            });
+            outage.limits.add(new Limit(limit.cdn(), limit.what(), true, present, limit.limitBp()));
+            outage.limits.add(new Limit(limit.cdn(), limit.what(), true, limit.cost(), withHeadroom(limit)));
+        }
+        return outage;
+    }
+
     /** With the limits of safety rules, see {@link SafetyRuleSpec#shortens}. */
     CapacityLimits and(List<SafetyRuleSpec> rules) {
         if (rules.isEmpty()) {
@@ -322,6 +342,11 @@ public final class CapacityLimits {
     /** Whether no limit is exceeded. */
     boolean allow(Plan plan) {
         return limits.stream().allMatch(limit -> limit.allows(plan));
+    }
+
+    /** Whether a change raises the load of no origin above a limit. */
+    public boolean allowAtOrigins(Plan from, Plan to) {
+        return ofOrigins().stream().allMatch(limit -> limit.allows(to) || limit.load(to) <= limit.load(from));
     }
 
     /** Whether the CDNs can serve these shares once their caches are warm. */

@@ -373,6 +373,9 @@ public final class Planner {
             if (warming.isPresent()) {
                 return warming;
             }
+            if (why == Why.FAILOVER) {
+                left = allocation.moveOffDeadEdges(left);
+            }
         }
         if (why == Why.RELIEF) {
             leaving.forEach(users ->

@@ -81,6 +81,11 @@ record Target(Situation situation, RegionId region, CdnId cdn) {
         return spec().cache().isPresent() && standing().cache().fills(heldBp(), situation.now());
     }
 
+    /** Whether it is an edge whose cache will get no warmer. */
+    boolean warmEdge() {
+        return edge() && !cacheUnused() && !warmsUp();
+    }
+
     /** Whether it loads the origin less than another edge, by the configured hit ratios of warm caches. */
     boolean cachesBetterThan(Target other) {
         return spec().cache()
@@ -102,6 +107,11 @@ record Target(Situation situation, RegionId region, CdnId cdn) {
 
     boolean unhealthy() {
         return is(Verdict.State.UNHEALTHY);
+    }
+
+    /** Whether it is an UNHEALTHY edge at which all present probes have failed. */
+    boolean deadEdge() {
+        return edge() && unhealthy() && verdict().evidence().present().allFailed();
     }
 
     boolean usable() {

@@ -73,13 +73,13 @@ public final class TargetRules {
      * No plan may raise the load of an origin above its capacity minus headroom. The load is the origin's own share plus
      * the cache misses of all CDNs, if the name has no other origin. An origin that is above the limit already may stay
      * there. Misses are ignored where no smaller change is possible: in the first plan, and in a failover of one percent
-     * or at a provider that holds one answer at a time.
+     * or at a provider that holds one answer at a time. See also {@link CapacityLimits#duringOutage}.
      */
     static final SafetyRule ORIGIN_LOAD = new SafetyRule(
             "origin-load",
             "a plan that raises the load of an origin above its capacity minus headroom. The load is its own share"
                     + " plus the cache misses of every CDN. Misses are ignored in a first plan, and in a failover of 1 % or at a"
-                    + " provider that holds one answer at a time",
+                    + " provider that holds one answer at a time. In a failover, the misses of a dead CDN may use the headroom",
             "a smaller step, warmer caches, or a higher `capacity.maxShare`",
             TargetRules::originLoad);
 
@@ -256,12 +256,19 @@ public final class TargetRules {
                     + " (capacity minus headroom)" + uncounted(limits);
             double counted = missesIgnored(input) ? own : after;
             double most = trickle(input) ? limits.withHeadroom(limit) : limit.limitBp();
-            if (counted > most + ROUNDING_BP && raised) {
+            if (counted > most + ROUNDING_BP && raised && !fitsDuringOutage(input, limits)) {
                 return ORIGIN_LOAD.holds(load);
             }
             allowed = load;
         }
         return ORIGIN_LOAD.allows(allowed);
+    }
+
+    private static boolean fitsDuringOutage(SafetyReview.Input input, CapacityLimits limits) {
+        return input.move() == Move.ESCAPE
+                && input.current()
+                        .filter(now -> limits.duringOutage().allowAtOrigins(now, input.wanted()))
+                        .isPresent();
     }
 
     private static String uncounted(CapacityLimits limits) {

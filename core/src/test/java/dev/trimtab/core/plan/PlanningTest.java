@@ -173,7 +173,8 @@ class PlanningTest {
 
         // 13.5 % usable: each user who leaves the origin frees capacity for the misses of two and a half others.
         assertThat(bench.share(ORIGIN)).isZero();
-        assertThat(bench.share(B)).isBetween(2_300, 2_600);
+        // With the misses that a would send if it recovered, this is the whole capacity of 15 %.
+        assertThat(bench.share(B)).isEqualTo(2_857);
     }
 
     @Test

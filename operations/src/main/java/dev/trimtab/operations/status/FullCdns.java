@@ -36,7 +36,7 @@ final class FullCdns {
                 // An operator who pins users to a CDN has decided that it can carry them.
                 .filter(name -> name.interventions().stream().noneMatch(Intervention.Pin.class::isInstance))
                 .forEach(name -> answered(name, impacts)
-                        .ifPresent(plan -> limits(round, name).exceeded(plan).stream()
+                        .ifPresent(plan -> limits(round, name).duringOutage().exceeded(plan).stream()
                                 // With measured demand, users begin to leave a little below the limit.
                                 .filter(limit -> Math.round(limit.load(plan)) > Math.ceil(limit.limitBp()))
                                 .forEach(limit -> problem(round, impacts.of(name), limit, plan)
