@@ -4,6 +4,7 @@ import dev.trimtab.core.health.NameHealth;
 import dev.trimtab.core.name.ClockSkewGuard;
 import dev.trimtab.core.name.ImmutableMaps;
 import dev.trimtab.core.plan.Plan;
+import dev.trimtab.core.plan.TargetMemory;
 import dev.trimtab.core.plan.TargetStates;
 import dev.trimtab.core.port.PlanStore;
 import dev.trimtab.core.records.Generation;
@@ -82,7 +83,7 @@ public record NameState(
 
     /** Continues from a plan that a provider holds. */
     NameState continuing(NameSpec name, Publication held, Instant now) {
-        TargetStates states = PlanTakeover.outWhereUnserved(memory.targetStates(), name, held.plan(), now);
+        TargetStates states = TargetMemory.outWhereUnserved(memory.targetStates(), name, held.plan(), now);
         return with(memory.with(held, states), true, held.generation());
     }
 

@@ -1,5 +1,6 @@
 package dev.trimtab.core.control;
 
+import dev.trimtab.core.health.ProbeCounts;
 import dev.trimtab.core.health.Verdict;
 import dev.trimtab.core.intervention.Interventions;
 import dev.trimtab.core.name.CdnId;
@@ -7,7 +8,7 @@ import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.name.Shares;
 import dev.trimtab.core.plan.Move;
 import dev.trimtab.core.plan.Plan;
-import dev.trimtab.core.plan.StateWithRelapses;
+import dev.trimtab.core.plan.TargetMemory;
 import dev.trimtab.core.plan.TargetState;
 import dev.trimtab.core.plan.TargetStates;
 import dev.trimtab.core.port.PlanStore;
@@ -19,11 +20,8 @@ import dev.trimtab.core.safety.Decider;
 import dev.trimtab.core.spec.Automation;
 import dev.trimtab.core.spec.CdnKind;
 import dev.trimtab.core.spec.CdnSpec;
-import dev.trimtab.core.spec.NameSpec;
-import dev.trimtab.core.spec.TargetSpec;
 import dev.trimtab.core.sync.ProviderRecords;
 import dev.trimtab.core.sync.SyncStatus;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.Comparator;
@@ -34,12 +32,6 @@ import java.util.stream.Stream;
 
 /** Replaces the published plan of a name when the providers hold another one, or can no longer take it. */
 final class PlanTakeover {
-    /** Providers round shares by less than this. */
-    private static final int WHOLE_STEP_BP = 100;
-
-    /** Not in every round, because each change of a state is stored. */
-    private static final Duration PAUSE_NOTED_EVERY = Duration.ofSeconds(5);
-
     private PlanTakeover() {}
 
     /** Whether a provider holds this plan or a newer one, or may hold it during a write or after one without an answer. */
@@ -97,30 +89,6 @@ final class PlanTakeover {
     }
 
     /**
-     * States of the CDNs for a plan that was read from the records. A target with weight but without share was out: it
-     * returns after a hold-down and in steps. One with clearly less than its weight was returning: it continues from
-     * there. Known states other than {@code In} are kept.
-     */
-    static TargetStates outWhereUnserved(TargetStates known, NameSpec name, Plan held, Instant now) {
-        TreeMap<TargetStates.Key, StateWithRelapses> targetStates = new TreeMap<>(known.byRegionAndCdn());
-        for (RegionId region : held.shares().keySet()) {
-            for (TargetSpec target : name.targets()) {
-                StateWithRelapses standing = known.of(region, target.cdn());
-                int share = held.in(region).of(target.cdn());
-                int configured = name.configuredBp(region, target);
-                boolean less = share < configured - WHOLE_STEP_BP || (share == 0 && configured > 0);
-                if (less && standing.state() instanceof TargetState.In) {
-                    TargetState targetState = share == 0
-                            ? new TargetState.Out(now, name.failback().holdDown(), Optional.empty())
-                            : new TargetState.Returning(share, now, now);
-                    targetStates.put(new TargetStates.Key(region, target.cdn()), standing.with(targetState));
-                }
-            }
-        }
-        return new TargetStates(targetStates);
-    }
-
-    /**
      * Withdraws an accepted plan that no provider has taken, when it is outdated or no provider accepts writes any more. The
      * next plan starts from the shares that are served now.
      */
@@ -161,7 +129,8 @@ final class PlanTakeover {
         if (served.sameSharesAs(accepted.plan())) {
             return state;
         }
-        TargetStates states = withCachesPaused(memory.targetStates(), accepted.plan(), served, since, input.now());
+        TargetStates states =
+                TargetMemory.withCachesPaused(memory.targetStates(), accepted.plan(), served, since, input.now());
         if (!withdrawn) {
             return states.equals(memory.targetStates())
                     ? state
@@ -170,43 +139,12 @@ final class PlanTakeover {
         Generation generation = memory.generation().next(input.fence().get());
         return state.with(new PlanStore.Memory(
                 Optional.of(new Publication(served, generation, Move.REBALANCE, input.now())),
-                stillReturning(states, accepted, served),
+                accepted.move() == Move.RETURN
+                        ? TargetMemory.stillReturning(states, accepted.plan(), served, accepted.at())
+                        : states,
                 // The withdrawn plans have changed nothing, so they do not count for the changes of the hour.
                 memory.changes().stream().filter(since::isAfter).toList(),
                 memory.drift()));
-    }
-
-    /** A cache does not warm up until its new share is written. Otherwise the parts of a failover would pile up, and arrive as one. */
-    private static TargetStates withCachesPaused(
-            TargetStates known, Plan accepted, Plan served, Instant since, Instant now) {
-        TreeMap<TargetStates.Key, StateWithRelapses> states = new TreeMap<>(known.byRegionAndCdn());
-        states.replaceAll((key, standing) -> {
-            StateWithRelapses.Cache cache = standing.cache();
-            // A share that the provider has only rounded down was noted before these plans.
-            boolean waits = cache.filled() < 1
-                    && !cache.at().isBefore(since)
-                    && accepted.in(key.region()).of(key.cdn())
-                            > served.in(key.region()).of(key.cdn());
-            return waits && cache.at().plus(PAUSE_NOTED_EVERY).isBefore(now)
-                    ? standing.with(new StateWithRelapses.Cache(cache.filled(), now))
-                    : standing;
-        });
-        return new TargetStates(states);
-    }
-
-    /** A return whose last step is withdrawn is not complete. As a rebalancing, that step would ignore the window for returns. */
-    private static TargetStates stillReturning(TargetStates known, Publication withdrawn, Plan served) {
-        TreeMap<TargetStates.Key, StateWithRelapses> states = new TreeMap<>(known.byRegionAndCdn());
-        states.replaceAll((key, standing) -> {
-            int share = served.in(key.region()).of(key.cdn());
-            boolean completed = withdrawn.move() == Move.RETURN
-                    && standing.state() instanceof TargetState.In
-                    && withdrawn.plan().in(key.region()).of(key.cdn()) > share;
-            return completed
-                    ? standing.with(new TargetState.Returning(share, withdrawn.at(), withdrawn.at()))
-                    : standing;
-        });
-        return new TargetStates(states);
     }
 
     /** Whether a plan only restores the served shares. Unlike a real rebalancing, it is not among the changes of the hour. */
@@ -241,13 +179,15 @@ final class PlanTakeover {
             List<Verdict> losers = verdicts().filter(one -> gainedBp(one) < 0).toList();
             boolean wanted = losers.stream().anyMatch(this::mustLeave)
                     && losers.stream()
-                            .allMatch(one -> mustLeave(one) || gainedBp(one) > -WHOLE_STEP_BP || makesRoom(one));
+                            .allMatch(one ->
+                                    mustLeave(one) || gainedBp(one) > -TargetMemory.WHOLE_STEP_BP || makesRoom(one));
             boolean commandEnded =
                     accepted.move() == Move.OPERATOR && losers.stream().noneMatch(this::commanded);
             return (urgent && !wanted)
                     || commandEnded
                     || frozen()
                     || losers.stream().anyMatch(this::recovered)
+                    || verdicts().anyMatch(page -> needlessSorryPage(page, losers))
                     || verdicts().anyMatch(one -> gainedBp(one) > 0 && worsened(one));
         }
 
@@ -277,6 +217,20 @@ final class PlanTakeover {
         /** Whether it works again. The plans may contain a failover, whatever the reason of the newest one is. */
         private boolean recovered(Verdict verdict) {
             return verdict.state().usable() && !verdict.sameUseSince().isBefore(since) && !mustLeave(verdict);
+        }
+
+        /** Whether a sorry page would get users whose targets answer again. Their verdicts change only several probes later. */
+        private boolean needlessSorryPage(Verdict page, List<Verdict> losers) {
+            List<ProbeCounts> failing = losers.stream()
+                    .filter(from ->
+                            from.region().equals(page.region()) && from.state().fails())
+                    .map(from -> from.evidence().present())
+                    .toList();
+            return sorryPage(page.target().cdn())
+                    && gainedBp(page) >= TargetMemory.WHOLE_STEP_BP
+                    && !pinned(page.region())
+                    && !failing.isEmpty()
+                    && failing.stream().noneMatch(ProbeCounts::nearlyAllFailed);
         }
 
         private boolean mustLeave(Verdict verdict) {

@@ -6,6 +6,8 @@ import java.util.stream.IntStream;
 public record ProbeCounts(int probes, int failed) {
     public static final ProbeCounts NONE = new ProbeCounts(0, 0);
 
+    private static final double NEARLY_ALL = 0.9;
+
     /** Smaller terms do not change a sum of about one. */
     private static final double NEGLIGIBLE = 1e-20;
 
@@ -32,6 +34,11 @@ public record ProbeCounts(int probes, int failed) {
     /** False without probes. */
     public boolean allFailed() {
         return probes > 0 && failed == probes;
+    }
+
+    /** Whether a sorry page would serve users better. Also without probes: the verdict decides then. */
+    public boolean nearlyAllFailed() {
+        return probes == 0 || ratio() >= NEARLY_ALL;
     }
 
     /** Failed part of the probes; 0 without probes. */

@@ -40,9 +40,6 @@ final class Departures {
     /** For so long after an origin has recovered, edges may still answer with its errors from their caches. */
     private static final Duration ERRORS_CACHED = Duration.ofMinutes(1);
 
-    /** Below this failure ratio the real page serves users better than a sorry page. */
-    static final double NEARLY_ALL = 0.9;
-
     /** Users leave a sorry page only for a target that answers most requests. */
     private static final double HALF = 0.5;
 
@@ -323,12 +320,8 @@ final class Departures {
         boolean fillsWindow = situation.reached(
                 failing.downSince().plus(situation.name().detect().window()));
         Evidence evidence = failing.evidence();
-        return nearlyAllFail(evidence.present())
-                && (nearlyAllFail(evidence.window()) || (evidence.present().allFailed() && !fillsWindow));
-    }
-
-    private static boolean nearlyAllFail(ProbeCounts probes) {
-        return probes.probes() == 0 || probes.ratio() >= NEARLY_ALL;
+        return evidence.present().nearlyAllFailed()
+                && (evidence.window().nearlyAllFailed() || (evidence.present().allFailed() && !fillsWindow));
     }
 
     /** Whether a target that users could go to is not proven to work yet. */
@@ -362,7 +355,8 @@ final class Departures {
         if (!to.is(Verdict.State.ORIGIN_FAULT) || from.sorryPage()) {
             return to.unhealthy();
         }
-        return from.usable() || (nearlyAllFail(to.verdict().evidence().last()) && !failsNearlyAlways(from.verdict()));
+        return from.usable()
+                || (to.verdict().evidence().last().nearlyAllFailed() && !failsNearlyAlways(from.verdict()));
     }
 
     /**

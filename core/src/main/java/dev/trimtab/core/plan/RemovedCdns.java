@@ -105,7 +105,7 @@ record RemovedCdns(Situation situation, CapacityLimits limits, BiConsumer<Region
         boolean dead = situation
                 .probedVerdicts(region)
                 .allMatch(verdict ->
-                        verdict.state().fails() && verdict.evidence().last().ratio() >= Departures.NEARLY_ALL);
+                        verdict.state().fails() && verdict.evidence().last().nearlyAllFailed());
         List<CdnId> pages = cdns(region, page -> dead && page.sorryPage());
         List<CdnId> open = cdns(region, to -> !to.sorryPage() && to.barred().isEmpty());
         return !pages.isEmpty() ? pages : open.isEmpty() ? cdns(region, to -> !to.sorryPage()) : open;

@@ -2,7 +2,10 @@ package dev.trimtab.core.plan;
 
 import dev.trimtab.core.health.Verdict;
 import dev.trimtab.core.intervention.Intervention;
+import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.spec.FailbackSpec;
+import dev.trimtab.core.spec.NameSpec;
+import dev.trimtab.core.spec.TargetSpec;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -14,6 +17,12 @@ import org.jspecify.annotations.Nullable;
  * noted only when a plan that moves them is accepted.
  */
 public final class TargetMemory {
+    /** Providers round shares by less than this. */
+    public static final int WHOLE_STEP_BP = 100;
+
+    /** Not in every round, because each change of a state is stored. */
+    private static final Duration PAUSE_NOTED_EVERY = Duration.ofSeconds(5);
+
     private final Situation situation;
     /** Plans from the shares after the accepted moves. Made only while users return: settled names are noted in every round. */
     private @Nullable GoalMoves later;
@@ -211,5 +220,61 @@ public final class TargetMemory {
         Optional<Instant> clean =
                 target.ending() ? Optional.empty() : target.returns().cleanSince(eased.cleanSince());
         return new TargetState.Eased(eased.capBp(), eased.steppedAt(), eased.holdDown(), clean);
+    }
+
+    // ---- when the providers hold other shares than the accepted ones
+
+    /**
+     * States of the CDNs for a plan that was read from the records. A target with weight but without share was out: it
+     * returns after a hold-down and in steps. One with clearly less than its weight was returning: it continues from
+     * there. Known states other than {@code In} are kept.
+     */
+    public static TargetStates outWhereUnserved(TargetStates known, NameSpec name, Plan held, Instant now) {
+        TreeMap<TargetStates.Key, StateWithRelapses> targetStates = new TreeMap<>(known.byRegionAndCdn());
+        for (RegionId region : held.shares().keySet()) {
+            for (TargetSpec target : name.targets()) {
+                StateWithRelapses standing = known.of(region, target.cdn());
+                int share = held.in(region).of(target.cdn());
+                int configured = name.configuredBp(region, target);
+                boolean less = share < configured - WHOLE_STEP_BP || (share == 0 && configured > 0);
+                if (less && standing.state() instanceof TargetState.In) {
+                    TargetState targetState = share == 0
+                            ? new TargetState.Out(now, name.failback().holdDown(), Optional.empty())
+                            : new TargetState.Returning(share, now, now);
+                    targetStates.put(new TargetStates.Key(region, target.cdn()), standing.with(targetState));
+                }
+            }
+        }
+        return new TargetStates(targetStates);
+    }
+
+    /** A cache does not warm up until its new share is written. Otherwise the parts of a failover would pile up, and arrive as one. */
+    public static TargetStates withCachesPaused(
+            TargetStates known, Plan accepted, Plan served, Instant since, Instant now) {
+        TreeMap<TargetStates.Key, StateWithRelapses> states = new TreeMap<>(known.byRegionAndCdn());
+        states.replaceAll((key, standing) -> {
+            StateWithRelapses.Cache cache = standing.cache();
+            // A share that the provider has only rounded down was noted before these plans.
+            boolean waits = cache.filled() < 1
+                    && !cache.at().isBefore(since)
+                    && accepted.in(key.region()).of(key.cdn())
+                            > served.in(key.region()).of(key.cdn());
+            return waits && cache.at().plus(PAUSE_NOTED_EVERY).isBefore(now)
+                    ? standing.with(new StateWithRelapses.Cache(cache.filled(), now))
+                    : standing;
+        });
+        return new TargetStates(states);
+    }
+
+    /** A return whose last step is withdrawn is not complete. As a rebalancing, that step would ignore the window for returns. */
+    public static TargetStates stillReturning(TargetStates known, Plan withdrawn, Plan served, Instant steppedAt) {
+        TreeMap<TargetStates.Key, StateWithRelapses> states = new TreeMap<>(known.byRegionAndCdn());
+        states.replaceAll((key, standing) -> {
+            int share = served.in(key.region()).of(key.cdn());
+            boolean completed = standing.state() instanceof TargetState.In
+                    && withdrawn.in(key.region()).of(key.cdn()) > share;
+            return completed ? standing.with(new TargetState.Returning(share, steppedAt, steppedAt)) : standing;
+        });
+        return new TargetStates(states);
     }
 }
