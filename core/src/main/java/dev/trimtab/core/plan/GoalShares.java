@@ -33,7 +33,7 @@ record GoalShares(Situation situation, Plan plan, boolean limited, boolean enoug
      * @param staysAway targets that keep their shares, although they work
      */
     static GoalShares of(Situation situation, Plan base, Predicate<Target> staysAway) {
-        Predicate<Target> away = staysAway.or(GoalShares::returnsLate);
+        Predicate<Target> away = staysAway.or(GoalShares::returnsLate).or(GoalShares::awaitsHoldDown);
         GoalShares repaired = repaired(situation, base);
         Set<RegionId> sound = situation.regions().stream()
                 .filter(region -> situation
@@ -85,6 +85,13 @@ record GoalShares(Situation situation, Plan plan, boolean limited, boolean enoug
                 && !target.standsIn()
                 && !target.returns().over(target.state())
                 && target.situation().probed(target.region()).anyMatch(Target::standsIn);
+    }
+
+    /** Whether its verdict is HEALTHY, but its recent errors keep the hold-down from beginning. */
+    private static boolean awaitsHoldDown(Target target) {
+        return empty(target)
+                && target.healthy()
+                && target.returns().cleanSince(Optional.empty()).isEmpty();
     }
 
     private static boolean empty(Target target) {
