@@ -1163,6 +1163,82 @@ class ExpectedSharesTest {
                 """)).containsEntry("a", 1_000);
     }
 
+    @Test
+    void a_restart_sends_no_users_back_to_a_cdn_that_is_still_slow() {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50
+                1m slow a 500% *
+                10m restart
+                end 45m
+                """)).containsEntry("a", 2_500);
+    }
+
+    @Test
+    void after_a_restart_users_return_when_the_cdn_is_fast_again() {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50
+                1m slow a 500% *
+                10m restart
+                35m slow a 100% *
+                end 50m
+                """)).containsEntry("a", 5_000);
+    }
+
+    @Test
+    void after_a_restart_a_return_waits_for_enough_probes() {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50
+                1m fail a 100% *
+                3m fail a 0% *
+                28m30s fail a 20% *
+                33m restart
+                end 35m
+                """)).containsEntry("a", 1_100);
+    }
+
+    @Test
+    void the_misses_of_a_dead_cdn_may_use_the_headroom_of_the_origin() {
+        assertThat(lastShares("""
+                edge a weight=50 warm=90% cold=20%
+                edge b weight=50 warm=89% cold=20%
+                origin o capacity=20%
+                1m demand 175%
+                5m fail a 100% *
+                end 7m
+                """)).containsEntry("b", 9_350);
+    }
+
+    @Test
+    void the_headroom_stays_free_while_a_better_cache_warms_up() {
+        assertThat(lastShares("""
+                edge a weight=100 warm=95% cold=20%
+                edge b weight=20 warm=90% cold=50%
+                edge c warm=95% cold=50%
+                origin o capacity=10%
+                1m fail a 100% *
+                end 31m
+                """)).isEqualTo(Map.of("b", 8_000, "c", 2_000));
+    }
+
+    @Test
+    void a_waiting_sorry_page_is_not_written_when_the_cdns_answer_again() {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50
+                static s
+                1m fail a 100% *
+                1m fail b 100% *
+                2m50s api dns1 fails
+                3m5s fail a 0% *
+                3m5s fail b 0% *
+                3m25s api dns1 works
+                end 3m50s
+                """)).containsOnlyKeys("a", "b");
+    }
+
     private static String alarms(String text) {
         return Judge.run(CaseText.read("region default 100%\n" + text)).alarms().toString();
     }

@@ -19,6 +19,9 @@ import java.util.stream.Stream;
 
 /** What users expect when a CDN fails. */
 final class FailoverChecks implements Check {
+    /** Seconds between two probes of an agent. */
+    private static final int PROBE_INTERVAL = 10;
+
     /** Smaller shares do not count. */
     private static final int VISIBLE_BP = 100;
 
@@ -173,7 +176,7 @@ final class FailoverChecks implements Check {
     private static void gains(Situation now, String region, String cdn, Findings findings) {
         int gained = now.gained(region, cdn);
         boolean seenDead = (now.dead(region, cdn, 30) && now.quorum(region, 60)) || now.lastSeenDead(region, cdn);
-        boolean dead = seenDead && !bestLeft(now, region, cdn);
+        boolean dead = seenDead && !bestLeft(now, region, cdn) && !recoveredUnseen(now, region, cdn);
         if (gained >= 10 && !now.pinned(region) && now.gated(cdn) && !now.gateOpen(cdn)) {
             findings.add(Rule.GATE, at(now, region, cdn + " gets " + percent(gained) + " behind its closed gate"));
         }
@@ -203,6 +206,13 @@ final class FailoverChecks implements Check {
                                                 || now.isSorryPage(from)
                                                 || now.servesWhatFails(region, cdn, from)
                                                 || makesRoom(now, region, cdn, from)));
+    }
+
+    /** Whether users go to a CDN that serves some pages, because no probe has seen yet that the outage of theirs is over. */
+    private static boolean recoveredUnseen(Situation now, String region, String to) {
+        return !now.servesNoPage(region, to, 0)
+                && now.losers(region).stream()
+                        .allMatch(from -> now.failing(region, from) == 0 && !now.usable(region, from, PROBE_INTERVAL));
     }
 
     /** Whether users go to a CDN that fails the same pages, and those of another region take their limited room. */

@@ -20,6 +20,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 
 /**
@@ -545,6 +546,16 @@ final class Situation {
      * answer count, too.
      */
     double load(String cdn, SortedMap<String, SortedMap<String, Integer>> split) {
+        return load(cdn, split, Cdn::cold);
+    }
+
+    /** The same if all caches are warm. */
+    double leastLoad(String cdn, SortedMap<String, SortedMap<String, Integer>> split) {
+        return load(cdn, split, Cdn::warm);
+    }
+
+    private double load(
+            String cdn, SortedMap<String, SortedMap<String, Integer>> split, ToIntFunction<Cdn> hitPercent) {
         double load = 0;
         double users = configuration.regions().stream()
                         .mapToInt(Configuration.Region::users)
@@ -553,14 +564,18 @@ final class Situation {
         for (Configuration.Region region : configuration.regions()) {
             for (Map.Entry<String, Integer> share :
                     split.getOrDefault(region.name(), new TreeMap<>()).entrySet()) {
-                load += region.users() / users * share.getValue() / 10_000.0 * requests(cdn, share.getKey());
+                load += region.users()
+                        / users
+                        * share.getValue()
+                        / 10_000.0
+                        * requests(cdn, share.getKey(), hitPercent);
             }
         }
         return load * demand;
     }
 
     /** The part of the requests to one CDN that reach another one. */
-    private double requests(String cdn, String at) {
+    private double requests(String cdn, String at, ToIntFunction<Cdn> hitPercent) {
         if (cdn.equals(at)) {
             return 1;
         }
@@ -568,7 +583,7 @@ final class Situation {
                 ? configuration
                         .cdn(at)
                         .filter(Cdn::cached)
-                        .map(cache -> 1 - cache.cold() / 100.0)
+                        .map(cache -> 1 - hitPercent.applyAsInt(cache) / 100.0)
                         .orElse(0.0)
                 : 0;
     }

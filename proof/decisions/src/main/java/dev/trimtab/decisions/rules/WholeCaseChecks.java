@@ -203,10 +203,9 @@ final class WholeCaseChecks {
         return turns;
     }
 
-    /** No change of any region may overload a CDN. */
+    /** No change of any region may overload a CDN, unless a provider holds one answer at a time. */
     static void overload(Situation now, Findings findings) {
-        // Misses of cold caches are an estimate, and one answer at a time cannot respect limits.
-        boolean exact = now.configuration().cdns().stream().noneMatch(Cdn::cached);
+        boolean caches = now.configuration().cdns().stream().anyMatch(Cdn::cached);
         if (now.split().equals(now.splitBefore())
                 || now.anyPinned()
                 // A pin may be written late when the DNS provider fails.
@@ -216,16 +215,15 @@ final class WholeCaseChecks {
             return;
         }
         for (Cdn cdn : now.configuration().cdns()) {
-            double load = now.load(cdn.name(), now.split());
-            double was = now.load(cdn.name(), now.splitBefore());
+            double load = now.leastLoad(cdn.name(), now.split());
+            double was = now.leastLoad(cdn.name(), now.splitBefore());
+            // Some misses may use the headroom of an origin.
+            double limit = caches && cdn.limited() ? cdn.capacity() : now.limit(cdn.name());
             boolean forced = now.regions().stream()
                     .anyMatch(region -> now.gained(region, cdn.name()) > 0 && removedWithoutRoom(now, region));
-            if (!forced
-                    && (exact || cdn.kind() == Cdn.Kind.EDGE)
-                    && load > now.limit(cdn.name()) + 0.3
-                    && load > was + 0.3) {
+            if (!forced && load > limit + 0.3 && load > was + 0.3) {
                 String seen = cdn.name() + " gets " + percent((int) Math.round(100 * load))
-                        + " of all requests, its limit is " + percent((int) Math.round(100 * now.limit(cdn.name())));
+                        + " of all requests, its limit is " + percent((int) Math.round(100 * limit));
                 findings.add(Rule.OVERLOAD, at(now, "all regions", seen));
             }
         }

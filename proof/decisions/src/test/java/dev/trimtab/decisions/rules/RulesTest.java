@@ -60,6 +60,10 @@ class RulesTest {
                         "-5m default a=50 b=50, 10m10s default b=100"),
                 arguments(Rule.MANY_ERRORS, TWO_EDGES + "1m fail b 35% *\nend 30m", "-5m default a=50 b=50"),
                 arguments(
+                        Rule.OVERLOAD,
+                        TWO_EDGES + "edge c warm=70% cold=20%\norigin o capacity=10%\n1m fail a 100% *\nend 2m",
+                        "-5m default a=50 b=50, 1m10s default b=50 c=50"),
+                arguments(
                         Rule.FEW_ERRORS,
                         TWO_EDGES + "1m fail b 5% *\n8m fail a 100% *\nend 14m",
                         "-5m default a=50 b=50"),
