@@ -537,7 +537,9 @@ final class Departures {
         IN_USE,
         STANDBY,
         STANDBY_WITH_ERRORS,
-        /** A healthy edge that users have not returned to yet. */
+        /** A healthy edge that users have not returned to yet, although its hold-down is over. */
+        RESTED,
+        /** The same during its hold-down. */
         RECOVERED,
         /** An edge that is DEGRADED without proven errors of its own, such as a slow one. */
         WITHOUT_ERRORS,
@@ -633,7 +635,7 @@ final class Departures {
 
     private static Rank rankOfEdgeNotInUse(Target edge) {
         if (edge.healthy()) {
-            return Rank.RECOVERED;
+            return edge.rested() ? Rank.RESTED : Rank.RECOVERED;
         }
         return edge.returns().withoutErrors() ? Rank.WITHOUT_ERRORS : Rank.DOUBTFUL;
     }

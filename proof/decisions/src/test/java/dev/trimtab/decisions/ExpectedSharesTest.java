@@ -1239,6 +1239,22 @@ class ExpectedSharesTest {
                 """)).containsOnlyKeys("a", "b");
     }
 
+    @Test
+    void a_failover_prefers_the_cdn_that_has_completed_its_hold_down() {
+        assertThat(lastShares("""
+                settings default failback=manual
+                edge a weight=50
+                edge b weight=50
+                edge c weight=50
+                1m fail a 100% *
+                1m fail b 100% *
+                3m fail b 0% *
+                25m fail a 0% *
+                27m fail c 100% *
+                end 28m
+                """)).containsOnlyKeys("b");
+    }
+
     private static String alarms(String text) {
         return Judge.run(CaseText.read("region default 100%\n" + text)).alarms().toString();
     }

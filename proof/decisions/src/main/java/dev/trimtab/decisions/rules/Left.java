@@ -1,5 +1,6 @@
 package dev.trimtab.decisions.rules;
 
+import dev.trimtab.decisions.cases.Cdn;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -39,12 +40,19 @@ final class Left {
         return now.losers(region).stream().anyMatch(cdn -> now.load(cdn, now.splitBefore()) > 0.9 * now.limit(cdn));
     }
 
-    /** Whether users left a CDN that is full now, because it took those of a failing CDN in another region. */
+    /** Whether users left a CDN that is full now, because it took those of a failing CDN in another region, or their cache misses. */
     static boolean madeRoom(Situation now, String region) {
         return now.losers(region).stream()
                 .filter(cdn -> now.load(cdn, now.split()) > 0.9 * now.limit(cdn))
-                .flatMap(cdn -> now.regions().stream().filter(other -> now.gained(other, cdn) > 0))
+                .flatMap(cdn -> now.regions().stream().filter(other -> loadsMore(now, other, cdn)))
                 .anyMatch(other -> now.losers(other).stream()
                         .anyMatch(cdn -> now.isSorryPage(cdn) || now.failing(other, cdn) >= Situation.MANY));
+    }
+
+    private static boolean loadsMore(Situation now, String region, String cdn) {
+        return now.gained(region, cdn) > 0
+                || (now.all(Cdn.Kind.ORIGIN).contains(cdn)
+                        && now.configuration().cdns().stream()
+                                .anyMatch(edge -> edge.cached() && now.gained(region, edge.name()) > 0));
     }
 }
