@@ -113,15 +113,29 @@ final class ReturnConditions {
 
     /**
      * A network in which the CDN is down for all agents, although its outage is over elsewhere: a return would send these users
-     * to errors. The wait has an end, because the CDN may only block the agents. Users on an origin do not wait.
+     * to errors. The wait has an end, because the CDN may only block the agents. Users on an origin wait only if
+     * another edge can take them.
      */
     private Optional<Network> stillDownIn() {
         if (!target.standing().afterFault()
                 || situation.reached(networkWaitEnds())
-                || situation.originStandsIn(target.region())) {
+                || (situation.originStandsIn(target.region()) && !anEdgeServesAll())) {
             return Optional.empty();
         }
         return target.downIn();
+    }
+
+    /** Whether an edge without a limit on its share works in every network. */
+    private boolean anEdgeServesAll() {
+        return situation
+                .probed(target.region())
+                .anyMatch(edge -> edge.edge()
+                        && edge.weight() > 0
+                        && edge.healthy()
+                        && edge.downIn().isEmpty()
+                        && !edge.drained()
+                        && !edge.ending()
+                        && edge.spec().usableShareBp() == Shares.WHOLE);
     }
 
     private Instant networkWaitEnds() {
@@ -310,7 +324,9 @@ final class ReturnConditions {
                         target.verdict().evidence().latencyFactor(),
                         TargetComparison.LATENCY_LIMIT)
                 : stepDue() && !reliefUnderWay() ? "" : " and waits for the next step";
-        return " has completed its hold-down" + missing + doubtText();
+        return (target.standing().afterFault() ? " has completed its hold-down" : " gets its users in steps")
+                + missing
+                + doubtText();
     }
 
     private String missing(TargetState.Eased eased) {

@@ -99,6 +99,17 @@ class ExpectedReasonsTest {
                 .allSatisfy(reason -> assertThat(reason).doesNotContain("a return waits"));
     }
 
+    @Test
+    void a_cdn_that_never_failed_has_no_hold_down() {
+        assertThat(reasons("""
+                settings default failback=window windowFrom=30 windowTo=90
+                edge a weight=50
+                edge b weight=50
+                1m drain d a * until 2m
+                end 3m
+                """).getLast()).contains("a gets its users in steps, waiting for the failback window");
+    }
+
     private static List<String> reasons(String text) {
         return Judge.run(CaseText.read("region default 70%\n" + text)).why().stream()
                 .map(why -> why.text())

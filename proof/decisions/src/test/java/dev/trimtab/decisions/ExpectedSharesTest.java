@@ -1255,6 +1255,21 @@ class ExpectedSharesTest {
                 """)).containsOnlyKeys("b");
     }
 
+    @Test
+    void users_on_the_origin_return_to_the_cdn_that_works_in_every_network() {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50
+                origin o
+                1m fail a 100% *
+                1m fail b 100% *
+                3m fail a 0% *
+                3m fail b 0% *
+                3m fail a 100% * only=network
+                end 40m
+                """)).containsOnlyKeys("b", "o");
+    }
+
     private static String alarms(String text) {
         return Judge.run(CaseText.read("region default 100%\n" + text)).alarms().toString();
     }
