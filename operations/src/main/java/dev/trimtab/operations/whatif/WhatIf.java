@@ -251,7 +251,7 @@ public final class WhatIf {
                 if (now.isAfter(mended.plus(RETURNING_MAX))) {
                     return Optional.empty();
                 }
-                decide(UnaryOperator.identity());
+                decide(UnaryOperator.identity(), mended);
                 now = now.plus(STEP);
             }
             return Optional.of(Duration.between(mended, now));
@@ -263,9 +263,14 @@ public final class WhatIf {
 
         /** @param health what becomes of the verdict on a healthy target */
         private Decision decide(UnaryOperator<Verdict> health) {
+            return decide(health, now);
+        }
+
+        private Decision decide(UnaryOperator<Verdict> health, Instant healthySince) {
             SafetyContext context =
                     SafetyContext.of(LoadSignals.NONE, RecentFailovers.ALONE, new TreeSet<>(), Optional.of(now));
-            Reconciler.Result result = copy.step(state, copy.assumed(health, now), Interventions.NONE, context, now);
+            Reconciler.Result result =
+                    copy.step(state, copy.assumed(health, healthySince), Interventions.NONE, context, now);
             state = result.state();
             return result.decision();
         }
