@@ -172,7 +172,7 @@ public final class CapacityLimits {
     }
 
     /**
-     * For users who would have to stay on a dead edge. Its misses reach the origin only if it recovers, so they may use the
+     * For users who would have to stay on a dead edge. All of its misses reach the origin only if it recovers, so they may use the
      * headroom. All other load stays within the limit.
      */
     public CapacityLimits duringOutage() {
@@ -186,7 +186,9 @@ public final class CapacityLimits {
                 present.put(region, working);
             });
             outage.limits.add(new Limit(limit.cdn(), limit.what(), true, present, limit.limitBp()));
-            outage.limits.add(new Limit(limit.cdn(), limit.what(), true, limit.cost(), withHeadroom(limit)));
+            if (!present.equals(limit.cost())) {
+                outage.limits.add(new Limit(limit.cdn(), limit.what(), true, limit.cost(), withHeadroom(limit)));
+            }
         }
         return outage;
     }

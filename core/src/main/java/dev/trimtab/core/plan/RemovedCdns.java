@@ -104,8 +104,9 @@ record RemovedCdns(Situation situation, CapacityLimits limits, BiConsumer<Region
     private List<CdnId> whenAllFail(RegionId region) {
         boolean dead = situation
                 .probedVerdicts(region)
-                .allMatch(verdict ->
-                        verdict.state().fails() && verdict.evidence().last().nearlyAllFailed());
+                .allMatch(verdict -> verdict.state().fails()
+                        && verdict.evidence().last().probes() > 0
+                        && verdict.evidence().last().nearlyAllFailed());
         List<CdnId> pages = cdns(region, page -> dead && page.sorryPage());
         List<CdnId> open = cdns(region, to -> !to.sorryPage() && to.barred().isEmpty());
         return !pages.isEmpty() ? pages : open.isEmpty() ? cdns(region, to -> !to.sorryPage()) : open;

@@ -109,9 +109,8 @@ record Target(Situation situation, RegionId region, CdnId cdn) {
         return is(Verdict.State.UNHEALTHY);
     }
 
-    /** Whether it is an UNHEALTHY edge at which all present probes have failed. */
     boolean deadEdge() {
-        return edge() && unhealthy() && verdict().evidence().present().allFailed();
+        return edge() && unhealthy();
     }
 
     boolean usable() {
