@@ -8,6 +8,7 @@ import dev.trimtab.core.name.Shares;
 import dev.trimtab.core.name.SteeredName;
 import dev.trimtab.core.plan.Move;
 import dev.trimtab.core.plan.Plan;
+import dev.trimtab.core.plan.Slowness;
 import dev.trimtab.core.plan.StateWithRelapses;
 import dev.trimtab.core.plan.StateWithRelapses.Cache;
 import dev.trimtab.core.plan.TargetState;
@@ -38,6 +39,7 @@ final class PlanningStateJson {
             .names(TargetStates.Key.class, "region cdn")
             .names(TargetState.Relapses.class, "relapses relapsesAt backAt")
             .names(Cache.class, "cacheFilled cacheAt")
+            .names(Slowness.class, "slowMillis slowFactor slowSince")
             .names(TargetState.Returning.class, "capBp steppedAt since")
             .names(TargetState.Eased.class, "capBp steppedAt holdDown cleanSince")
             .names(Failed.class, "since holdDown cleanSince fault")
@@ -112,6 +114,7 @@ final class PlanningStateJson {
         if (!place.cache().equals(Cache.WARM)) {
             node.setAll(JSON.write(place.cache()));
         }
+        place.slowness().ifPresent(slow -> node.setAll(JSON.write(slow)));
         return switch (place.state()) {
             case TargetState.In in -> node.put("standing", "in");
             case TargetState.Returning returning ->
@@ -149,7 +152,7 @@ final class PlanningStateJson {
         Stored stored = JSON.read(node, Stored.class);
         TreeMap<TargetStates.Key, StateWithRelapses> places = new TreeMap<>();
         for (ObjectNode place : stored.places) {
-            // Earlier versions store neither this time nor a cache.
+            // Earlier versions do not store this time, a cache or slowness.
             place.putIfAbsent("backAt", place.textNode(Instant.EPOCH.toString()));
             TargetStates.Key key = JSON.read(place, TargetStates.Key.class);
             places.put(
@@ -157,7 +160,8 @@ final class PlanningStateJson {
                     new StateWithRelapses(
                             standing(key, place, stored.publication),
                             JSON.read(place, TargetState.Relapses.class),
-                            place.has("cacheAt") ? JSON.read(place, Cache.class) : Cache.WARM));
+                            place.has("cacheAt") ? JSON.read(place, Cache.class) : Cache.WARM,
+                            place.has("slowSince") ? Optional.of(JSON.read(place, Slowness.class)) : Optional.empty()));
         }
         return new Memory(
                 stored.publication.map(published -> published.publication(name)),

@@ -28,8 +28,7 @@ class FailingSinceTest {
                 List.of(Optional.of(LEFT), Optional.of(LEFT.plusSeconds(90)), Optional.<Instant>empty())) {
             StateWithRelapses out = new StateWithRelapses(
                     new TargetState.Out(LEFT, Duration.ofMinutes(20), Optional.empty(), failing),
-                    new TargetState.Relapses(0, LEFT, LEFT),
-                    StateWithRelapses.Cache.WARM);
+                    new TargetState.Relapses(0, LEFT, LEFT));
             TargetStates.Key key = new TargetStates.Key(RegionId.DEFAULT, new CdnId("edge-a"));
             Memory memory = new Memory(Optional.empty(), new TargetStates(new TreeMap<>(Map.of(key, out))), List.of());
 

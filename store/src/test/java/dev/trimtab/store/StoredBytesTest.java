@@ -10,6 +10,7 @@ import dev.trimtab.core.name.ProviderId;
 import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.name.Shares;
 import dev.trimtab.core.name.SteeredName;
+import dev.trimtab.core.plan.Slowness;
 import dev.trimtab.core.plan.StateWithRelapses;
 import dev.trimtab.core.plan.TargetState;
 import dev.trimtab.core.plan.TargetStates;
@@ -160,14 +161,24 @@ class StoredBytesTest {
                 new Memory(Optional.empty(), warm, List.of()),
                 Memory.NONE,
                 out(Optional.of(NOW.plusSeconds(90))),
-                out(Optional.empty()));
+                out(Optional.empty()),
+                only(new StateWithRelapses(
+                        new TargetState.Returning(100, NOW, NOW),
+                        TargetState.Relapses.NONE,
+                        StateWithRelapses.Cache.WARM,
+                        Optional.of(new Slowness(400, 4.5, NOW)))));
     }
 
     private static Memory out(Optional<Instant> failingSince) {
-        StateWithRelapses out = StateWithRelapses.IN.with(
-                new TargetState.Out(NOW, Duration.ofMinutes(20), Optional.empty(), failingSince));
+        return only(StateWithRelapses.IN.with(
+                new TargetState.Out(NOW, Duration.ofMinutes(20), Optional.empty(), failingSince)));
+    }
+
+    private static Memory only(StateWithRelapses state) {
         return new Memory(
-                Optional.empty(), new TargetStates(new TreeMap<>(Map.of(new TargetStates.Key(EU, A), out))), List.of());
+                Optional.empty(),
+                new TargetStates(new TreeMap<>(Map.of(new TargetStates.Key(EU, A), state))),
+                List.of());
     }
 
     private static List<Intervention> interventions() {

@@ -121,7 +121,8 @@ public final class Reconciler {
                         input.context().signals(),
                         input.gates(),
                         input.now())
-                .withPresentStates();
+                .withPresentStates()
+                .withRememberedSlowness();
         Decider.Input asked = new Decider.Input(
                 situation, state.memory().changes(), context(state, input), input.approved(), input.fence());
         Decider.Outcome outcome = decideAlone(state, asked);

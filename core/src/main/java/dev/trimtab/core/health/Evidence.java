@@ -83,6 +83,22 @@ public record Evidence(
                 present.failed() == 0 ? present.probes() : 0);
     }
 
+    Evidence withLatencyFactor(double factor) {
+        return new Evidence(
+                last,
+                present,
+                window,
+                fresh,
+                halfHour,
+                trimmed,
+                baseline,
+                factor,
+                typicalMillis,
+                failingNetworks,
+                freshTrimmed,
+                passedInARow);
+    }
+
     /** Whether an outage ended so recently that {@link #present} reaches back to it. */
     public boolean presentContainsOutage() {
         return fresh.probes() < present.probes();

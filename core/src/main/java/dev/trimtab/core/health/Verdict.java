@@ -143,6 +143,24 @@ public record Verdict(
                 && cause.filter(FailureClass.LATENCY::equals).isPresent();
     }
 
+    /** The same target, assumed to need this multiple of its usual latency. */
+    public Verdict assumedSlow(double latencyFactor, String why) {
+        return new Verdict(
+                target,
+                region,
+                State.DEGRADED,
+                since,
+                Optional.of(FailureClass.LATENCY),
+                reporting,
+                agreeing,
+                votes,
+                why,
+                attribution,
+                evidence.withLatencyFactor(latencyFactor),
+                proof,
+                sameUseSince);
+    }
+
     /** The same target, assumed to be healthy. */
     public Verdict assumedHealthy() {
         return state == State.HEALTHY

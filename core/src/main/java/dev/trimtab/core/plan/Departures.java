@@ -185,12 +185,12 @@ final class Departures {
                         && originWaitsUntil(failing, other).isEmpty());
         Predicate<Target> unproven = other -> awaitsProbe(failing, other);
         List<Target> order = flat(ranked(unproven.or(better))).toList();
-        List<Target> now = order.stream()
+        List<Target> ready = order.stream()
                 .takeWhile(to -> awaitedEdge(order, to, unproven).isEmpty())
                 .toList();
         Optional<Target> awaited =
-                order.stream().skip(now.size()).findFirst().flatMap(to -> awaitedEdge(order, to, unproven));
-        List<List<CdnId>> to = ranked(unproven.negate().and(now::contains));
+                order.stream().skip(ready.size()).findFirst().flatMap(to -> awaitedEdge(order, to, unproven));
+        List<List<CdnId>> to = ranked(unproven.negate().and(ready::contains));
         return leave(from, from.heldBp(), to, () -> Optional.of(keeps + whyStay(from, awaited)));
     }
 
@@ -259,7 +259,7 @@ final class Departures {
      */
     private static Optional<Target> awaitedEdge(List<Target> order, Target to, Predicate<Target> unproven) {
         return order.subList(0, order.indexOf(to)).stream()
-                .filter(edge -> (!to.edge() || failsFarLess(edge, to)) && unproven.test(edge))
+                .filter(edge -> (!to.edge() || outranks(edge, to)) && unproven.test(edge))
                 .findFirst();
     }
 
@@ -468,13 +468,13 @@ final class Departures {
     /**
      * The largest share of a partly failing target: at least half of its configured share, or a small one when many
      * requests fail. Each step may move twice the share moved so far: the other CDN has carried that, and is still
-     * better. Without a share to divide, all users leave when many requests fail, and none before.
+     * better. Without a share to divide, all users leave when many requests fail or they came for latency, and none before.
      */
     private int reducedBp(Target from) {
         boolean large = anyAlternative(from, TargetComparison::large);
         int held = from.heldBp();
         if (!inSteps(from)) {
-            return large ? 0 : held;
+            return large || failsUsersOfSlowEdge(from) ? 0 : held;
         }
         int configured = from.configuredBp();
         int step = Math.max(situation.failback().stepMaxBp(), STEP_TIMES * movedBp(from));
@@ -483,8 +483,8 @@ final class Departures {
     }
 
     /**
-     * What partial moves have taken from a target. If it had the users of others, too, its configured share does not show that.
-     * Then the shares count that these have got back or, for errors, all that better edges carry.
+     * The share by which the next step is sized: how far the target is below its configured share. One that has taken the users of a
+     * failed CDN is far above that, so what its destinations carry already counts, too.
      */
     private int movedBp(Target from) {
         boolean errorsForOthers =
@@ -501,6 +501,14 @@ final class Departures {
 
     private boolean inSteps(Target from) {
         return !situation.oneAnswer() && from.weight() > 0;
+    }
+
+    /** Whether an edge has errors, and users of one that is only slow. */
+    private boolean failsUsersOfSlowEdge(Target from) {
+        return from.edge()
+                && !from.verdict().slowOnly()
+                && targets()
+                        .anyMatch(to -> to.heldBp() > 0 && to.returns().reducedForLatency() && alternative(from, to));
     }
 
     /** Whether a partial move helps. Requires a quorum for DEGRADED: the newest probes alone may come from one network. */
@@ -589,7 +597,7 @@ final class Departures {
         Rank last = rank(to, inUse.test(to));
         int betterEdges = 0;
         for (Target edge : all) {
-            if (situation.current().isPresent() && failsFarLess(edge, to)) {
+            if (situation.current().isPresent() && outranks(edge, to)) {
                 last = Collections.max(List.of(last, rank(edge, inUse.test(edge))));
                 betterEdges++;
             }
@@ -597,8 +605,11 @@ final class Departures {
         return new Place(last, betterEdges);
     }
 
-    /** A target that users have left may be HEALTHY for a moment between its errors. It comes only after edges that have none. */
-    private static boolean failsFarLess(Target edge, Target other) {
+    /**
+     * Whether an edge fails far less than another target. One that users have left may be HEALTHY for a moment between its errors;
+     * only edges without errors come before it.
+     */
+    private static boolean outranks(Target edge, Target other) {
         boolean inDoubt = other.is(Verdict.State.DEGRADED)
                 || (!other.in() && edge.healthy() && !TargetComparison.hasErrors(edge.verdict()));
         return inDoubt

@@ -82,6 +82,7 @@ public final class NextMove {
 
     private void addWaits(StateWithRelapses standing) {
         add(standing.relapses().backAt(), failback.holdDownMax());
+        standing.slowness().ifPresent(slow -> add(slow.until(), Duration.ZERO));
         standing.state().returnsAt().ifPresent(over -> {
             add(over, Duration.ZERO);
             // For so long, it waits for other regions.
@@ -95,7 +96,6 @@ public final class NextMove {
             }
             case TargetState.Eased eased -> {
                 add(eased.steppedAt(), failback.stepEvery());
-                add(eased.steppedAt(), ReturnConditions.SLOWER_WAIT);
                 eased.cleanSince().ifPresent(this::addClean);
             }
             case TargetState.Returning returning -> {

@@ -34,9 +34,6 @@ final class ReturnConditions {
     /** How long a target must be healthy before users return early, because others serve them worse. */
     static final Duration WORSE_AFTER = Duration.ofMinutes(5);
 
-    /** How long after a partial move users wait for a CDN that is much slower than others, if its usual latency is in doubt. */
-    static final Duration SLOWER_WAIT = Duration.ofDays(1);
-
     private final Target target;
     private final Situation situation;
     private final FailbackSpec failback;
@@ -80,35 +77,9 @@ final class ReturnConditions {
     /** Why users do not return although the verdict would allow it. */
     private Optional<String> doubt() {
         return stillDownIn()
-                .map(network -> "it is down in network " + network + atTheLatest(networkWaitEnds()))
-                .or(this::stillSlower)
+                .map(network -> "it is down in network " + network + " (until "
+                        + networkWaitEnds().truncatedTo(ChronoUnit.SECONDS) + " at the latest)")
                 .or(() -> SignalGate.holds(target));
-    }
-
-    /**
-     * A controller that starts after a partial move learns the present latency as the usual one, so only another CDN can show
-     * that this one is still slow. The wait has an end, because it may always have been slower.
-     */
-    private Optional<String> stillSlower() {
-        if (!(target.state() instanceof TargetState.Eased eased)
-                || !target.verdict().sameUseSince().isAfter(eased.steppedAt())
-                || situation.reached(eased.steppedAt().plus(SLOWER_WAIT))
-                || situation.originStandsIn(target.region())) {
-            return Optional.empty();
-        }
-        return situation
-                .probed(target.region())
-                .filter(other -> other.edge() && other.usable() && other.heldBp() > other.configuredBp())
-                .filter(other -> TargetComparison.muchFaster(
-                        target.verdict().evidence(), other.verdict().evidence()))
-                .findFirst()
-                .map(other -> "it needs " + target.verdict().evidence().typicalMillis() + " ms and " + other + " only "
-                        + other.verdict().evidence().typicalMillis() + " ms"
-                        + atTheLatest(eased.steppedAt().plus(SLOWER_WAIT)));
-    }
-
-    private static String atTheLatest(Instant end) {
-        return " (until " + end.truncatedTo(ChronoUnit.SECONDS) + " at the latest)";
     }
 
     /**

@@ -289,6 +289,25 @@ public record Situation(
         return states.isEmpty() ? this : copy(verdicts, interventions, current, targetStates.with(states), gates, now);
     }
 
+    /** A copy in which CDNs count as slow whose usual latency this controller may have learned too late. */
+    public Situation withRememberedSlowness() {
+        Situation known = this;
+        for (Target target : allTargets()) {
+            if (target.standing().slowness().isPresent()) {
+                known = Slowness.verdictOn(target).map(known::with).orElse(known);
+            }
+        }
+        return known;
+    }
+
+    private Situation with(Verdict verdict) {
+        TreeMap<CdnId, Verdict> inRegion = new TreeMap<>(verdicts(verdict.region()));
+        inRegion.put(verdict.target().cdn(), verdict);
+        TreeMap<RegionId, SortedMap<CdnId, Verdict>> all = new TreeMap<>(verdicts);
+        all.put(verdict.region(), inRegion);
+        return at(all, now);
+    }
+
     /** Whether a working target is about to get its first users. */
     private boolean startsWithoutUsers(StateWithRelapses standing, Target target) {
         return standing.state() instanceof TargetState.In

@@ -6,13 +6,14 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
-/** What is remembered of a CDN in a region: its state, its relapses, and how warm its cache is. */
-public record StateWithRelapses(TargetState state, TargetState.Relapses relapses, Cache cache) {
+/** What is remembered of a CDN in a region: its state, its relapses, how warm its cache is, and whether it is slow. */
+public record StateWithRelapses(
+        TargetState state, TargetState.Relapses relapses, Cache cache, Optional<Slowness> slowness) {
     public static final StateWithRelapses IN = new StateWithRelapses(new TargetState.In(), TargetState.Relapses.NONE);
 
-    /** With a warm cache. */
+    /** With a warm cache, and not slow. */
     public StateWithRelapses(TargetState state, TargetState.Relapses relapses) {
-        this(state, relapses, Cache.WARM);
+        this(state, relapses, Cache.WARM, Optional.empty());
     }
 
     /**
@@ -67,15 +68,19 @@ public record StateWithRelapses(TargetState state, TargetState.Relapses relapses
     }
 
     public StateWithRelapses with(TargetState next) {
-        return new StateWithRelapses(next, relapses, cache);
+        return new StateWithRelapses(next, relapses, cache, slowness);
     }
 
     StateWithRelapses with(TargetState.Relapses next) {
-        return new StateWithRelapses(state, next, cache);
+        return new StateWithRelapses(state, next, cache, slowness);
     }
 
     public StateWithRelapses with(Cache next) {
-        return new StateWithRelapses(state, relapses, next);
+        return new StateWithRelapses(state, relapses, next, slowness);
+    }
+
+    StateWithRelapses withSlowness(Optional<Slowness> next) {
+        return next.equals(slowness) ? this : new StateWithRelapses(state, relapses, cache, next);
     }
 
     /** Corrects times that are later than {@code now}, because the clock was ahead when they were noted. */
@@ -84,7 +89,8 @@ public record StateWithRelapses(TargetState state, TargetState.Relapses relapses
         if (this == IN) {
             return this;
         }
-        StateWithRelapses past = new StateWithRelapses(state.upTo(now), relapses.upTo(now), cache.upTo(now));
+        StateWithRelapses past = new StateWithRelapses(
+                state.upTo(now), relapses.upTo(now), cache.upTo(now), slowness.map(slow -> slow.upTo(now)));
         return past.equals(this) ? this : past;
     }
 }

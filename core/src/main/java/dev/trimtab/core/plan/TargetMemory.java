@@ -43,7 +43,7 @@ public final class TargetMemory {
         TargetMemory memory = new TargetMemory(situation, accepted);
         TreeMap<TargetStates.Key, StateWithRelapses> changed = new TreeMap<>();
         for (Target target : situation.allTargets()) {
-            StateWithRelapses next = memory.withCache(target, memory.next(target));
+            StateWithRelapses next = withSlowness(target, memory.withCache(target, memory.next(target)));
             if (!next.equals(situation.targetStates().byRegionAndCdn().get(target.key()))) {
                 changed.put(target.key(), next);
             }
@@ -66,6 +66,10 @@ public final class TargetMemory {
                         && target.spec().cache().isPresent()
                 ? next.with(new StateWithRelapses.Cache(target.cacheFilled(), now))
                 : next;
+    }
+
+    private static StateWithRelapses withSlowness(Target target, StateWithRelapses next) {
+        return next.withSlowness(next.state() instanceof TargetState.In ? Optional.empty() : Slowness.of(target));
     }
 
     private StateWithRelapses next(Target target) {

@@ -1181,7 +1181,7 @@ class ExpectedSharesTest {
                 edge b weight=50
                 1m slow a 500% *
                 10m restart
-                35m slow a 100% *
+                15m slow a 100% *
                 end 50m
                 """)).containsEntry("a", 5_000);
     }
@@ -1206,7 +1206,7 @@ class ExpectedSharesTest {
                 edge b weight=50 warm=89% cold=20%
                 origin o capacity=20%
                 1m demand 175%
-                5m fail a 100% *
+                5m fail a 90% *
                 end 7m
                 """)).containsEntry("b", 9_350);
     }
@@ -1268,6 +1268,45 @@ class ExpectedSharesTest {
                 3m fail a 100% * only=network
                 end 40m
                 """)).containsOnlyKeys("b", "o");
+    }
+
+    @Test
+    void a_restart_does_not_continue_a_return_to_a_slow_cdn() {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50
+                1m fail a 100% *
+                3m fail a 0% *
+                27m slow a 500% *
+                40m restart
+                end 50m
+                """)).containsEntry("a", 100);
+    }
+
+    @Test
+    void a_cdn_that_was_always_slower_gets_its_users_back_after_a_gap_in_the_reports() {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50
+                0s slow a 300% *
+                1s restart
+                10m fail a 12% *
+                25m fail a 0% *
+                35m silent default-0,default-1
+                38m heard default-0,default-1
+                end 80m
+                """)).containsEntry("a", 5_000);
+    }
+
+    @Test
+    void users_leave_a_standby_with_errors_for_their_slow_cdn() {
+        assertThat(lastShares("""
+                edge a weight=100
+                edge b
+                1m slow a 500% *
+                25m fail b 10% *
+                end 70m
+                """)).containsOnlyKeys("a");
     }
 
     private static String alarms(String text) {
