@@ -177,7 +177,7 @@ final class Allocation {
         more.move(waiting.stream()
                 .filter(users -> situation
                         .target(users.region(), users.from().orElseThrow())
-                        .deadEdge())
+                        .unhealthyEdge())
                 .map(this::toWarmEdges)
                 .toList());
         shares.putAll(more.shares);

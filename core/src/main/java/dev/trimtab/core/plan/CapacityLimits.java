@@ -172,7 +172,7 @@ public final class CapacityLimits {
     }
 
     /**
-     * For users who would have to stay on a dead edge. All of its misses reach the origin only if it recovers, so they may use the
+     * For users who would have to stay on an UNHEALTHY edge. It usually sends few misses until it recovers, so they may use the
      * headroom. All other load stays within the limit.
      */
     public CapacityLimits duringOutage() {
@@ -182,7 +182,7 @@ public final class CapacityLimits {
             TreeMap<RegionId, SortedMap<CdnId, Double>> present = new TreeMap<>();
             limit.cost().forEach((region, all) -> {
                 TreeMap<CdnId, Double> working = new TreeMap<>(all);
-                working.keySet().removeIf(cdn -> situation.target(region, cdn).deadEdge());
+                working.keySet().removeIf(cdn -> situation.target(region, cdn).unhealthyEdge());
                 present.put(region, working);
             });
             outage.limits.add(new Limit(limit.cdn(), limit.what(), true, present, limit.limitBp()));

@@ -487,11 +487,11 @@ final class Departures {
      * failed CDN is far above that, so what its destinations carry already counts, too.
      */
     private int movedBp(Target from) {
-        boolean errorsForOthers =
+        boolean failsAboveItsShare =
                 from.heldBp() > from.configuredBp() && !from.verdict().slowOnly();
         Predicate<Target> carries = to -> to.returning()
                 || (to.state() instanceof TargetState.Out && to.returns().asksFirst())
-                || (errorsForOthers && TargetComparison.likelyGain(from.verdict(), to.verdict()));
+                || (failsAboveItsShare && TargetComparison.likelyGain(from.verdict(), to.verdict()));
         int carried = targets()
                 .filter(to -> from.state() instanceof TargetState.Eased && carries.test(to) && alternative(from, to))
                 .mapToInt(Target::heldBp)

@@ -442,7 +442,7 @@ public final class Planner {
         for (Allocation.Users users : waiting) {
             RegionId region = users.region();
             Target from = situation.target(region, users.from().orElseThrow());
-            boolean dead = why == Why.FAILOVER && from.deadEdge();
+            boolean dead = why == Why.FAILOVER && from.unhealthyEdge();
             for (CdnId cold : users.to().stream().flatMap(List::stream).toList()) {
                 Target to = situation.target(region, cold);
                 if (to.cacheUnused() && needed.test(to) && plan.in(region).equals(base.in(region))) {

@@ -96,7 +96,7 @@ final class ReturnConditions {
         return target.downIn();
     }
 
-    /** Whether an edge without a limit on its share works in every network. */
+    /** Whether an edge without a limit on its share may take users now, and works in every network. */
     private boolean anEdgeServesAll() {
         return situation
                 .probed(target.region())
@@ -104,6 +104,8 @@ final class ReturnConditions {
                         && edge.weight() > 0
                         && edge.healthy()
                         && edge.downIn().isEmpty()
+                        && edge.returns().pastHoldDown()
+                        && edge.barred().isEmpty()
                         && !edge.drained()
                         && !edge.ending()
                         && edge.spec().usableShareBp() == Shares.WHOLE);
@@ -211,9 +213,16 @@ final class ReturnConditions {
         Duration holdDown = target.standing().relapses().holdDown(failback, situation.now());
         boolean justReduced = target.state() instanceof TargetState.Eased eased
                 && !situation.reached(eased.steppedAt().plus(holdDown));
+        boolean workedBeforeGap = target.standing()
+                .slowness()
+                .filter(slow -> slow.beforeGapIn(verdict))
+                .isPresent();
         return pastHoldDown()
                 || ((onlySlow() || !justReduced)
-                        && situation.reached(verdict.sameUseSince().plus(holdDown))
+                        && situation.reached(
+                                workedBeforeGap
+                                        ? probedEnoughAt()
+                                        : verdict.sameUseSince().plus(holdDown))
                         && TargetComparison.likelyGain(from.verdict(), verdict));
     }
 
@@ -286,7 +295,8 @@ final class ReturnConditions {
         Optional<Instant> at = out.returnsAt();
         if (at.filter(situation::reached).isEmpty()) {
             return (target.heldBp() > 0 ? " gets no more users until " : " is out until ")
-                    + at.map(ReturnConditions::holdDownEnd).orElse("it has been healthy for " + out.holdDownText());
+                    + at.map(ReturnConditions::holdDownEnd)
+                            .orElse("it has been healthy for " + out.holdDownText() + whySlow());
         }
         String missing = slow()
                 ? String.format(
@@ -315,11 +325,15 @@ final class ReturnConditions {
 
     private String missingForStep() {
         if (!works()) {
-            return ", waiting until it is healthy and not slow";
+            return ", waiting until it is healthy and not slow" + whySlow();
         }
         return situation.reached(probedEnoughAt())
                 ? ""
                 : ", waiting for more probes until " + probedEnoughAt().truncatedTo(ChronoUnit.SECONDS);
+    }
+
+    private String whySlow() {
+        return target.verdict().slowOnly() ? " (" + target.verdict().reason() + ")" : "";
     }
 
     private String doubtText() {

@@ -6,11 +6,12 @@ import dev.trimtab.core.name.ClockSkewGuard;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
 import java.util.Optional;
 
 /**
  * The fact that a CDN is slow while its users are away. A controller that starts meanwhile learns this latency as the usual one,
- * and calls the CDN healthy. For planning it stays slow until it gets faster, or no other edge is much faster.
+ * and calls the CDN healthy. For planning it stays slow until it gets faster, or keeps up with the other edges.
  *
  * @param millis see {@link Evidence#typicalMillis}
  * @param factor see {@link Evidence#latencyFactor}
@@ -19,25 +20,32 @@ public record Slowness(int millis, double factor, Instant since) {
     /** After this, the controller's own verdict counts: the latency may have changed for good. */
     private static final Duration REMEMBERED = Duration.ofDays(1);
 
-    /** What to remember after this round. Small changes are left out, because each change is stored. */
+    /**
+     * What to remember after this round. An outage ends it. Only a clear rise is noted: each change is stored, and latency falls
+     * before the verdict does.
+     */
     static Optional<Slowness> of(Target target) {
         Verdict verdict = target.verdict();
         Evidence evidence = verdict.evidence();
         int present = evidence.typicalMillis();
         Optional<Slowness> known = remembered(target);
         if (!verdict.slowOnly() || present == 0) {
-            return known.filter(slow -> !target.healthy() || slow.mayLast(verdict));
+            return known.filter(slow -> target.healthy()
+                    ? slow.mayBeHiddenIn(verdict)
+                    : !verdict.state().fails());
         }
         Instant since = known.map(Slowness::since).orElse(target.situation().now());
-        return known.filter(slow -> !clearlyLess(present, slow.millis) && !clearlyLess(slow.millis, present))
+        return known.filter(slow -> !clearlyLess(slow.millis, present))
                 .or(() -> Optional.of(new Slowness(present, evidence.latencyFactor(), since)));
     }
 
     /** The verdict that planning uses instead of a HEALTHY one; empty when that one stands. */
     static Optional<Verdict> verdictOn(Target target) {
         return remembered(target)
-                .filter(slow ->
-                        !target.in() && target.healthy() && slow.mayLast(target.verdict()) && hasFasterEdge(target))
+                .filter(slow -> !target.in()
+                        && target.healthy()
+                        && slow.mayBeHiddenIn(target.verdict())
+                        && !keepsUpWithOthers(target))
                 .map(slow -> target.verdict().assumedSlow(slow.factor, slow.reason()));
     }
 
@@ -45,22 +53,32 @@ public record Slowness(int millis, double factor, Instant since) {
         return target.standing().slowness().filter(slow -> !target.situation().reached(slow.until()));
     }
 
-    /** Whether the CDN is not known to be faster, and this controller has not had a verdict on it all the time. */
-    private boolean mayLast(Verdict healthy) {
+    /** Whether a restart or a time without a quorum lies between the beginning and this verdict. */
+    boolean beforeGapIn(Verdict usable) {
+        return usable.sameUseSince().isAfter(since);
+    }
+
+    /** Whether a HEALTHY verdict may rest on a wrong usual latency, and the CDN is not known to be faster. */
+    private boolean mayBeHiddenIn(Verdict healthy) {
         int present = healthy.evidence().typicalMillis();
-        return healthy.sameUseSince().isAfter(since) && (present == 0 || !clearlyLess(present, millis));
+        return beforeGapIn(healthy) && (present == 0 || !clearlyLess(present, millis));
     }
 
     private static boolean clearlyLess(int millis, int thanMillis) {
         return millis * TargetComparison.LATENCY_LIMIT <= thanMillis;
     }
 
-    private static boolean hasFasterEdge(Target target) {
-        return target.situation()
+    /** Whether other edges work, and none of them is much faster. */
+    private static boolean keepsUpWithOthers(Target target) {
+        List<Evidence> others = target.situation()
                 .probed(target.region())
-                .filter(other -> other.edge() && other.usable())
-                .anyMatch(other -> TargetComparison.muchFaster(
-                        target.verdict().evidence(), other.verdict().evidence()));
+                .filter(other -> other.edge() && other.usable() && !other.cdn().equals(target.cdn()))
+                .map(other -> other.verdict().evidence())
+                .toList();
+        return !others.isEmpty()
+                && others.stream()
+                        .noneMatch(other ->
+                                TargetComparison.muchFaster(target.verdict().evidence(), other));
     }
 
     private String reason() {

@@ -109,7 +109,7 @@ record Target(Situation situation, RegionId region, CdnId cdn) {
         return is(Verdict.State.UNHEALTHY);
     }
 
-    boolean deadEdge() {
+    boolean unhealthyEdge() {
         return edge() && unhealthy();
     }
 

@@ -110,6 +110,20 @@ class ExpectedReasonsTest {
                 """).getLast()).contains("a gets its users in steps, waiting for the failback window");
     }
 
+    @Test
+    void remembered_slowness_is_named_with_its_end() {
+        assertThat(reasons("""
+                edge a weight=50
+                edge b weight=50
+                1m fail a 100% *
+                3m fail a 0% *
+                3m slow a 500% *
+                6m restart
+                end 8m
+                """).getLast())
+                .contains("it was slow with 400 ms", "until 2026-11-25T10:03:50Z at the latest");
+    }
+
     private static List<String> reasons(String text) {
         return Judge.run(CaseText.read("region default 70%\n" + text)).why().stream()
                 .map(why -> why.text())

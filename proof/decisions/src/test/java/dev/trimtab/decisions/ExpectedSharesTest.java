@@ -1309,6 +1309,63 @@ class ExpectedSharesTest {
                 """)).containsOnlyKeys("a");
     }
 
+    @Test
+    void a_cdn_that_was_slow_around_its_outage_gets_its_users_back() {
+        assertThat(lastShares("""
+                settings default
+                edge a weight=50
+                edge b weight=50
+                0s slow a 400% *
+                1s restart
+                30m slow a 1500% *
+                40m fail a 100% *
+                45m fail a 0% *
+                50m slow a 400% *
+                end 75m
+                """)).containsKey("a");
+    }
+
+    @Test
+    void after_a_restart_a_slow_cdn_soon_takes_users_of_one_with_errors() {
+        assertThat(lastShares("""
+                settings default
+                edge a weight=50
+                edge b weight=50
+                1m slow a 500% *
+                20m restart
+                22m fail b 25% *
+                end 29m
+                """)).containsEntry("a", 3_500);
+    }
+
+    @Test
+    void an_outage_is_not_taken_for_a_restart() {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50
+                0s slow a 400% *
+                1s restart
+                30m slow a 700% *
+                40m fail a 100% *
+                45m fail a 0% *
+                45m slow a 500% *
+                end 70m
+                """)).containsKey("a");
+    }
+
+    @Test
+    void a_cdn_still_counts_as_slow_after_an_outage_of_the_fast_one() {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50
+                1m slow a 500% *
+                20m restart
+                30m fail b 100% *
+                60m fail b 0% *
+                end 92m
+                """)).containsEntry("a", 2_500);
+    }
+
     private static String alarms(String text) {
         return Judge.run(CaseText.read("region default 100%\n" + text)).alarms().toString();
     }
