@@ -150,11 +150,14 @@ final class FailoverChecks implements Check {
                 .filter(cdn -> now.room(region, cdn, bp, from));
     }
 
+    /** No agent probes a removed CDN, so its users need a sorry page only if no other edge serves any page. */
     private void sorryPage(Situation now, String region, String cdn, Findings findings) {
         boolean page = now.all(Cdn.Kind.STATIC).stream().anyMatch(one -> !now.drained(region, one, 0));
         boolean bad = page
                 && now.share(region, cdn) >= VISIBLE_BP
                 && now.servesNoPage(region, cdn, SORRY_AFTER)
+                && (now.configuration().cdn(cdn).isPresent()
+                        || now.all(Cdn.Kind.EDGE).stream().allMatch(edge -> now.servesNoPage(region, edge, 0)))
                 && now.mayFailOver(region);
         if (timer.exceeds(new Place(Rule.SORRY_PAGE, region, cdn), bad, now.t(), NEXT_PORTION)) {
             findings.add(Rule.SORRY_PAGE, stays(now, region, cdn, "there is a sorry page"));
@@ -176,7 +179,7 @@ final class FailoverChecks implements Check {
     private static void gains(Situation now, String region, String cdn, Findings findings) {
         int gained = now.gained(region, cdn);
         boolean seenDead = (now.dead(region, cdn, 30) && now.quorum(region, 60)) || now.lastSeenDead(region, cdn);
-        boolean dead = seenDead && !bestLeft(now, region, cdn) && !recoveredUnseen(now, region, cdn);
+        boolean dead = seenDead && !bestLeft(now, region, cdn);
         if (gained >= 10 && !now.pinned(region) && now.gated(cdn) && !now.gateOpen(cdn)) {
             findings.add(Rule.GATE, at(now, region, cdn + " gets " + percent(gained) + " behind its closed gate"));
         }
@@ -197,22 +200,22 @@ final class FailoverChecks implements Check {
         boolean somePage = !now.servesNoPage(region, cdn, 0);
         boolean writeNeeded = now.regions().stream()
                 .anyMatch(other -> now.losers(other).stream().anyMatch(from -> now.dead(other, from, 0)));
-        return now.all(Cdn.Kind.EDGE).stream().allMatch(edge -> now.dead(region, edge, 0))
+        return now.all(Cdn.Kind.EDGE).stream()
+                        .allMatch(edge -> now.dead(region, edge, 0) || recoveredUnseen(now, region, edge))
                 && now.losers(region).stream()
                         .allMatch(from -> now.configuration().cdn(from).isEmpty()
                                 ? writeNeeded
                                 : somePage
                                         && (now.drained(region, from, 0)
+                                                || recoveredUnseen(now, region, from)
                                                 || now.isSorryPage(from)
                                                 || now.servesWhatFails(region, cdn, from)
                                                 || makesRoom(now, region, cdn, from)));
     }
 
-    /** Whether users go to a CDN that serves some pages, because no probe has seen yet that the outage of theirs is over. */
-    private static boolean recoveredUnseen(Situation now, String region, String to) {
-        return !now.servesNoPage(region, to, 0)
-                && now.losers(region).stream()
-                        .allMatch(from -> now.failing(region, from) == 0 && !now.usable(region, from, PROBE_INTERVAL));
+    /** Whether its outage is over, but not every agent has probed it since. */
+    private static boolean recoveredUnseen(Situation now, String region, String cdn) {
+        return now.failing(region, cdn) == 0 && !now.usable(region, cdn, PROBE_INTERVAL);
     }
 
     /** Whether users go to a CDN that fails the same pages, and those of another region take their limited room. */
