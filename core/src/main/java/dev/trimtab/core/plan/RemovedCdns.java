@@ -70,9 +70,21 @@ record RemovedCdns(Situation situation, CapacityLimits limits, BiConsumer<Region
         List<List<CdnId>> to = allowed.isEmpty() ? ranked(region, Refused.NOTHING) : allowed;
         // Users who fit nowhere go to CDNs last seen failing: an overload would also hit the other regions.
         List<List<CdnId>> overflow = new Departures(situation, region, Refused.NOTHING).ranked(Target::mayStillFail);
-        return to.isEmpty()
+        List<List<CdnId>> all = to.isEmpty()
                 ? List.of(whenAllFail(region))
                 : Stream.concat(to.stream(), overflow.stream()).toList();
+        List<List<CdnId>> writable = Allocation.without(all, cdn -> newAndFailing(situation.target(region, cdn)));
+        return writable.isEmpty() ? all : writable;
+    }
+
+    /** Such an address would hold the write of the whole plan, see {@code UnverifiedTargets}. */
+    private boolean newAndFailing(Target to) {
+        List<Target> everywhere = situation.regions().stream()
+                .map(region -> situation.target(region, to.cdn()))
+                .toList();
+        boolean worksNowhere = everywhere.stream().noneMatch(Target::usable)
+                && everywhere.stream().anyMatch(one -> one.verdict().state().fails());
+        return (to.unhealthy() || worksNowhere) && everywhere.stream().allMatch(one -> one.heldBp() == 0);
     }
 
     /**
