@@ -149,6 +149,22 @@ record RemovedCdns(Situation situation, CapacityLimits limits, BiConsumer<Region
         return !regions.isEmpty();
     }
 
+    /** Whether any write would overload a target with these users. A return or a partial move is not worth that. */
+    boolean lackCapacity() {
+        boolean lack = haveUsers()
+                && limits.fit(situation.published(), emptied(Refused.NOTHING), CapacityLimits.Use.DIRECT)
+                                .part()
+                        < 1;
+        if (lack) {
+            noteWaitForCapacity();
+        }
+        return lack;
+    }
+
+    private void noteWaitForCapacity() {
+        situation.regions().forEach(region -> noteWait(region, "until the others have capacity for it"));
+    }
+
     private boolean overflow(Plan without, RegionId region) {
         return situation.targets(region).anyMatch(to -> to.mayStillFail() && to.shareIn(without) > to.heldBp());
     }
@@ -167,7 +183,7 @@ record RemovedCdns(Situation situation, CapacityLimits limits, BiConsumer<Region
         }
         boolean fits = limits.fit(same, without, situation.use()).part() == 1;
         if (!fits && mayFitLater(without)) {
-            situation.regions().forEach(region -> noteWait(region, "until the others have capacity for it"));
+            noteWaitForCapacity();
             return Optional.empty();
         }
         String atOnce = fits || situation.oneAnswer()
