@@ -611,7 +611,9 @@ final class Departures {
      */
     private static boolean outranks(Target edge, Target other) {
         boolean inDoubt = other.is(Verdict.State.DEGRADED)
-                || (!other.in() && edge.healthy() && !TargetComparison.hasErrors(edge.verdict()));
+                || (!other.in()
+                        && (edge.healthy() || edge.returns().withoutErrors())
+                        && !TargetComparison.hasErrors(edge.verdict()));
         return inDoubt
                 && TargetComparison.failsFarMore(other.verdict(), edge.verdict())
                 && edge.edge()
