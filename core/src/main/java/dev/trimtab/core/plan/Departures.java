@@ -610,16 +610,14 @@ final class Departures {
      * only edges without errors come before it.
      */
     private static boolean outranks(Target edge, Target other) {
+        if (!TargetComparison.failsFarMore(other.verdict(), edge.verdict())) {
+            return false;
+        }
         boolean inDoubt = other.is(Verdict.State.DEGRADED)
                 || (!other.in()
                         && (edge.healthy() || edge.returns().withoutErrors())
                         && !TargetComparison.hasErrors(edge.verdict()));
-        return inDoubt
-                && TargetComparison.failsFarMore(other.verdict(), edge.verdict())
-                && edge.edge()
-                && edge.usable()
-                && !edge.drained()
-                && !edge.ending();
+        return inDoubt && edge.edge() && edge.usable() && !edge.drained() && !edge.ending();
     }
 
     private static Rank rank(Target to, boolean in) {

@@ -89,9 +89,7 @@ record GoalShares(Situation situation, Plan plan, boolean limited, boolean enoug
 
     /** Whether its verdict is HEALTHY, but its recent errors keep the hold-down from beginning. */
     private static boolean awaitsHoldDown(Target target) {
-        return empty(target)
-                && target.healthy()
-                && target.returns().cleanSince(Optional.empty()).isEmpty();
+        return empty(target) && target.healthy() && !target.returns().clean();
     }
 
     private static boolean empty(Target target) {

@@ -182,7 +182,8 @@ final class ReturnConditions {
         return target.healthy() || slowButNeeded();
     }
 
-    private boolean clean() {
+    /** Whether this moment counts for its hold-down. */
+    boolean clean() {
         return healthyEnough() && !fails(CLEAN_ALPHA);
     }
 
