@@ -234,7 +234,7 @@ public final class Planner {
         if ((why == Why.FIRST) != situation.current().isEmpty()) {
             return Optional.empty();
         }
-        if (CAN_WAIT.contains(why) && (removed.lastThatWork() || (why != Why.REBALANCE && removed.lackCapacity()))) {
+        if (CAN_WAIT.contains(why) && removed.delay(why)) {
             return Optional.empty();
         }
         Optional<Proposal> proposed = switch (why) {

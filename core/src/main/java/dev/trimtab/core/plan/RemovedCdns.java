@@ -27,7 +27,7 @@ record RemovedCdns(Situation situation, CapacityLimits limits, BiConsumer<Region
         List<String> waits = new ArrayList<>();
         RemovedCdns removed = new RemovedCdns(
                 situation, situation.limits(), (where, text) -> waits.add(text + " in region " + where));
-        if (removed.lastThatWork() || removed.awaitVerdict()) {
+        if (removed.delay(Why.REBALANCE) || removed.awaitVerdict()) {
             return new Planner.Failover(List.of(), Optional.of(waits.getFirst()));
         }
         List<List<CdnId>> to = removed.destinations(region, Refused.NOTHING);
@@ -130,12 +130,19 @@ record RemovedCdns(Situation situation, CapacityLimits limits, BiConsumer<Region
 
     // ---- when they go
 
-    /** Whether any write would send these users to a failing target. Only failovers and operators may write then. */
-    boolean lastThatWork() {
+    /**
+     * Whether a move that can wait does so, because its write would send these users to a failing or full target. A rebalancing
+     * is their own move, and {@link #leave} checks its capacity.
+     */
+    boolean delay(Why why) {
         if (!haveUsers()) {
             return false;
         }
         Plan without = emptied(Refused.NOTHING);
+        return lastThatWork(without) || (why != Why.REBALANCE && lackCapacity(without));
+    }
+
+    private boolean lastThatWork(Plan without) {
         Predicate<Target> mayWork =
                 to -> !to.sorryPage() && !to.verdict().state().fails() && !to.mayStillFail();
         List<RegionId> regions = situation.regions().stream()
@@ -149,12 +156,10 @@ record RemovedCdns(Situation situation, CapacityLimits limits, BiConsumer<Region
         return !regions.isEmpty();
     }
 
-    /** Whether any write would overload a target with these users. A return or a partial move is not worth that. */
-    boolean lackCapacity() {
-        boolean lack = haveUsers()
-                && limits.fit(situation.published(), emptied(Refused.NOTHING), CapacityLimits.Use.DIRECT)
-                                .part()
-                        < 1;
+    private boolean lackCapacity(Plan without) {
+        boolean lack = limits.fit(situation.published(), without, CapacityLimits.Use.DIRECT)
+                        .part()
+                < 1;
         if (lack) {
             noteWaitForCapacity();
         }
