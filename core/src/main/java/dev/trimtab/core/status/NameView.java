@@ -51,18 +51,19 @@ public record NameView(
     /** What the planner knows of the name, except its last change. */
     public Situation situation(RoundView round) {
         return new Situation(
-                round.spec(),
-                spec,
-                regions(),
-                verdicts,
-                new Interventions(interventions),
-                publication.map(Publication::plan),
-                Optional.empty(),
-                targetStates,
-                division,
-                round.signals(),
-                round.gates(),
-                round.at());
+                        round.spec(),
+                        spec,
+                        regions(),
+                        verdicts,
+                        new Interventions(interventions),
+                        publication.map(Publication::plan),
+                        Optional.empty(),
+                        targetStates,
+                        division,
+                        round.signals(),
+                        round.gates(),
+                        round.at())
+                .withRememberedSlowness();
     }
 
     /** The verdicts on a CDN, one for each region that has one. */

@@ -35,9 +35,6 @@ record TargetFault(boolean down, int failedBp, SortedMap<Network, Integer> only)
     /** With so many times the failures of another target, a target counts as worse. */
     private static final int WORSE = 2;
 
-    /** From this part of failed requests on, users get nothing else. */
-    private static final double NEARLY_ALL = 0.9;
-
     /** The failed part at a target that is down is never called nothing. */
     private static final int LEAST_BP = 100;
 
@@ -70,7 +67,7 @@ record TargetFault(boolean down, int failedBp, SortedMap<Network, Integer> only)
         // The probes of the last minutes may be older than the fault, but not the newest ones.
         Duration older = name.spec().detect().interval().multipliedBy(CheckHealth.MEMORY_PROBES);
         ProbeCounts seen = now.isBefore(verdict.downSince().plus(older)) ? evidence.last() : evidence.present();
-        return verdict.state() == Verdict.State.UNKNOWN || seen.probes() == 0 || seen.ratio() >= NEARLY_ALL
+        return verdict.state() == Verdict.State.UNKNOWN || seen.nearlyAllFailed()
                 ? Shares.WHOLE
                 : Math.max(LEAST_BP, bp(seen.ratio()));
     }
