@@ -25,8 +25,8 @@ import java.util.TreeMap;
  * @param recordsRead whether the plan or the records at the providers are known. Nothing is planned before that, because
  *     a plan without this knowledge could undo a failover
  * @param inherited the newest generation of an earlier leader that the plan is based on
- * @param waitingSince when the oldest of the plans was accepted that no provider may have taken yet. {@link Instant#EPOCH} if
- *     that is unknown, as for a stored plan
+ * @param withoutWaiting the memory without the plans that no provider may have taken yet, see {@link WaitingPlan}. Empty when no
+ *     plan waits, and for a stored plan
  * @param health the newest verdicts
  * @param satisfiedSince since when the condition of each custom safety rule with a required time is true, by region
  * @param decision the newest decision; empty before the first one
@@ -37,7 +37,7 @@ public record NameState(
         PlanStore.Memory memory,
         boolean recordsRead,
         Generation inherited,
-        Instant waitingSince,
+        Optional<PlanStore.Memory> withoutWaiting,
         NameHealth health,
         SortedMap<Condition, Instant> satisfiedSince,
         Optional<Decision> decision,
@@ -56,7 +56,7 @@ public record NameState(
                 memory,
                 memory.publication().isPresent(),
                 memory.generation(),
-                Instant.EPOCH,
+                Optional.empty(),
                 NameHealth.NONE,
                 new TreeMap<>(),
                 Optional.empty(),
@@ -73,7 +73,15 @@ public record NameState(
     NameState following(PlanStore.Memory stored) {
         boolean read = recordsRead || stored.publication().isPresent();
         return new NameState(
-                stored, read, stored.generation(), Instant.EPOCH, health, satisfiedSince, decision, lastMove, keptFor);
+                stored,
+                read,
+                stored.generation(),
+                Optional.empty(),
+                health,
+                satisfiedSince,
+                decision,
+                lastMove,
+                keptFor);
     }
 
     /** Continues from the records at the providers, which may hold a plan of ours. */
@@ -97,12 +105,12 @@ public record NameState(
     }
 
     private NameState with(PlanStore.Memory next, boolean read, Generation basis) {
-        return new NameState(next, read, basis, waitingSince, health, satisfiedSince, decision, lastMove, keptFor);
+        return new NameState(next, read, basis, withoutWaiting, health, satisfiedSince, decision, lastMove, keptFor);
     }
 
     /** For a decision that does not wait for any provider. */
     public NameState satisfied(SortedMap<Condition, Instant> since) {
-        return new NameState(memory, true, inherited, waitingSince, health, since, decision, lastMove, keptFor);
+        return new NameState(memory, true, inherited, withoutWaiting, health, since, decision, lastMove, keptFor);
     }
 
     NameState with(PlanStore.Memory next) {
@@ -119,7 +127,7 @@ public record NameState(
                 memory,
                 recordsRead,
                 inherited,
-                waitingSince,
+                withoutWaiting,
                 health,
                 satisfiedSince,
                 decision,
@@ -129,7 +137,7 @@ public record NameState(
 
     NameState with(NameHealth newest) {
         return new NameState(
-                memory, recordsRead, inherited, waitingSince, newest, satisfiedSince, decision, lastMove, keptFor);
+                memory, recordsRead, inherited, withoutWaiting, newest, satisfiedSince, decision, lastMove, keptFor);
     }
 
     /** Corrects times that are later than {@code now}, because the clock was ahead when they were noted. */
@@ -141,7 +149,7 @@ public record NameState(
         }
         TreeMap<Condition, Instant> since = new TreeMap<>(satisfiedSince);
         since.replaceAll((rule, at) -> ClockSkewGuard.happened(at, now));
-        Instant waiting = ClockSkewGuard.happened(waitingSince, now);
-        return new NameState(past, recordsRead, inherited, waiting, health, since, decision, lastMove, keptFor);
+        Optional<PlanStore.Memory> earlier = withoutWaiting.map(before -> before.upTo(now));
+        return new NameState(past, recordsRead, inherited, earlier, health, since, decision, lastMove, keptFor);
     }
 }

@@ -103,26 +103,8 @@ public final class Reconciler {
     /** First half: the decision without regard to other names. */
     public static Candidate propose(NameState known, StepInput input) {
         // A new plan must not build on an outdated one.
-        NameState state = PlanTakeover.withoutUndelivered(known.upTo(input.now()), input);
-        Situation situation = new Situation(
-                        input.spec(),
-                        input.name(),
-                        input.regions(),
-                        input.verdicts(),
-                        input.interventions().forPlanOf(input.name(), input.regions()),
-                        state.current(),
-                        state.memory()
-                                .publication()
-                                .filter(published -> !PlanTakeover.isWithdrawal(
-                                        published, state.memory().changes()))
-                                .map(published -> new Situation.LastChange(published.at(), published.move())),
-                        state.memory().targetStates(),
-                        input.division(),
-                        input.context().signals(),
-                        input.gates(),
-                        input.now())
-                .withPresentStates()
-                .withRememberedSlowness();
+        NameState state = WaitingPlan.reviewed(known.upTo(input.now()), input);
+        Situation situation = input.situation(state.memory());
         Decider.Input asked = new Decider.Input(
                 situation, state.memory().changes(), context(state, input), input.approved(), input.fence());
         Decider.Outcome outcome = decideAlone(state, asked);
@@ -155,7 +137,7 @@ public final class Reconciler {
                 memory(candidate, outcome),
                 before.recordsRead(),
                 before.inherited(),
-                decision.writes() && !PlanTakeover.waits(before, input) ? input.now() : before.waitingSince(),
+                WaitingPlan.memoryWithout(before, input, outcome),
                 input.health(),
                 satisfied,
                 Optional.of(decision),

@@ -6,7 +6,12 @@ import dev.trimtab.core.health.Verdict;
 import dev.trimtab.core.intervention.Interventions;
 import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.RegionId;
+import dev.trimtab.core.plan.Plan;
 import dev.trimtab.core.plan.ShareDivision;
+import dev.trimtab.core.plan.Situation;
+import dev.trimtab.core.port.PlanStore;
+import dev.trimtab.core.records.Publication;
+import dev.trimtab.core.safety.RecentFailovers;
 import dev.trimtab.core.safety.SafetyContext;
 import dev.trimtab.core.spec.NameSpec;
 import dev.trimtab.core.spec.Spec;
@@ -56,6 +61,43 @@ public record StepInput(
     StepInput with(ProviderRecords newer) {
         return new StepInput(
                 spec, name, regions, division, health, interventions, gates, context, newer, approved, fence, now);
+    }
+
+    /** For a step that waits neither for providers, nor for other names, nor for the approval of this plan. */
+    StepInput aloneWithApproval(Plan plan) {
+        SafetyContext alone = context.withFailovers(RecentFailovers.ALONE);
+        return new StepInput(
+                spec,
+                name,
+                regions,
+                division,
+                health,
+                interventions,
+                gates,
+                alone,
+                ProviderRecords.NONE,
+                Optional.of(plan.digest()),
+                fence,
+                now);
+    }
+
+    /** What the planner knows of a name with this memory. */
+    Situation situation(PlanStore.Memory memory) {
+        return new Situation(
+                        spec,
+                        name,
+                        regions,
+                        verdicts(),
+                        interventions.forPlanOf(name, regions),
+                        memory.publication().map(Publication::plan),
+                        WaitingPlan.lastChange(memory),
+                        memory.targetStates(),
+                        division,
+                        context.signals(),
+                        gates,
+                        now)
+                .withPresentStates()
+                .withRememberedSlowness();
     }
 
     /** By region and CDN. */

@@ -468,7 +468,7 @@ final class Departures {
     /**
      * The largest share of a partly failing target: at least half of its configured share, or a small one when many
      * requests fail. Each step may move twice the share moved so far: the other CDN has carried that, and is still
-     * better. Without a share to divide, all users leave when many requests fail or they came for latency, and none before.
+     * better. Without a share to divide, all users leave when many requests fail or their own edge is only slow, and none before.
      */
     private int reducedBp(Target from) {
         boolean large = anyAlternative(from, TargetComparison::large);
@@ -503,12 +503,13 @@ final class Departures {
         return !situation.oneAnswer() && from.weight() > 0;
     }
 
-    /** Whether an edge has errors, and users of one that is only slow. */
+    /** Whether a standby has errors, and users of an edge that is only slow now. No return would bring them back. */
     private boolean failsUsersOfSlowEdge(Target from) {
         return from.edge()
+                && from.weight() == 0
                 && !from.verdict().slowOnly()
                 && targets()
-                        .anyMatch(to -> to.heldBp() > 0 && to.returns().reducedForLatency() && alternative(from, to));
+                        .anyMatch(to -> !to.in() && !to.ending() && to.returns().onlySlow() && alternative(from, to));
     }
 
     /** Whether a partial move helps. Requires a quorum for DEGRADED: the newest probes alone may come from one network. */

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * The shares of a name in each region.
@@ -71,6 +72,22 @@ public record Plan(SteeredName name, SortedMap<RegionId, Shares> shares, SortedM
                 .mapToInt(region -> in(region).movedTo(to.in(region)))
                 .max()
                 .orElse(0);
+    }
+
+    /** Whether every share lies between those of two other plans, apart from rounding by providers. */
+    public boolean between(Plan from, Plan to) {
+        return shares.keySet().stream()
+                .allMatch(region -> Stream.of(this, from)
+                        .flatMap(plan -> plan.in(region).bp().keySet().stream())
+                        .allMatch(cdn -> nearlyBetween(
+                                in(region).of(cdn),
+                                from.in(region).of(cdn),
+                                to.in(region).of(cdn))));
+    }
+
+    private static boolean nearlyBetween(int bp, int fromBp, int toBp) {
+        int nearest = Math.clamp(bp, Math.min(fromBp, toBp), Math.max(fromBp, toBp));
+        return nearest == 0 ? bp == 0 : Math.abs(bp - nearest) < TargetMemory.WHOLE_STEP_BP;
     }
 
     /** The plan at the point {@code part} of the way to another one. */

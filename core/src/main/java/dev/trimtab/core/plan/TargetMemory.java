@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class TargetMemory {
     /** Providers round shares by less than this. */
-    public static final int WHOLE_STEP_BP = 100;
+    static final int WHOLE_STEP_BP = 100;
 
     /** Not in every round, because each change of a state is stored. */
     private static final Duration PAUSE_NOTED_EVERY = Duration.ofSeconds(5);

@@ -211,8 +211,9 @@ record SyncDecision(
         // A first attempt on top of the previous leader's last plan has not waited.
         boolean waited = !older.equals(desired.inherited()) || before.attempts() > 0 || doubted;
         NameSpec name = desired.nameAsIn(held);
+        // Another writer's records may still have our mark.
         return held.plan(name)
-                .filter(shares -> unseen && waited)
+                .filter(shares -> unseen && waited && before.others().isEmpty())
                 .map(shares -> new Publication(shares, older, Move.FIRST, now).recordSet(name, owner))
                 .map(records -> before.holds(records.withTtl(ttl(held)), now))
                 .or(() -> Optional.of(before).filter(last -> doubted))

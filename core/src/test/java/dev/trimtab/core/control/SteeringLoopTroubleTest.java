@@ -194,11 +194,12 @@ class SteeringLoopTroubleTest {
                 new StateWithRelapses(new TargetState.Out(world.now, holdDown, Optional.empty()), relapses);
         TargetStates places = new TargetStates(new TreeMap<>(Map.of(new TargetStates.Key(RegionId.DEFAULT, A), out)));
         world.stored.put(World.WWW, new PlanStore.Memory(Optional.of(newer), places, before.changes()));
-        world.repair(A);
         world.run(Duration.ofSeconds(2));
         assertThat(world.view().targetStates()).as("followed before it leads").isNotEqualTo(before.targetStates());
 
         world.leadership.lead(9);
+        world.run(Duration.ofSeconds(3));
+        world.repair(A);
         world.run(Duration.ofSeconds(30));
 
         assertThat(old.plan()).isNotEqualTo(escaped);

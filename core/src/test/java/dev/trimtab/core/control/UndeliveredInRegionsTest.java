@@ -47,13 +47,19 @@ class UndeliveredInRegionsTest {
     }
 
     @Test
-    void a_failover_for_which_a_cdn_in_its_hold_down_makes_room_is_kept_after_a_failed_write() {
+    void a_withdrawn_failover_leaves_no_hold_down_at_a_cdn_that_has_kept_its_users() {
         world.provider.condition(Condition.READ_ONLY);
         fails(A, ELSEWHERE);
         recovers(A, ELSEWHERE);
+
         acceptsWrites();
-        assertThat(world.view().targetStates().of(RegionId.DEFAULT, A).state()).isInstanceOf(TargetState.Out.class);
+
+        assertThat(world.view().targetStates().of(RegionId.DEFAULT, A).state()).isInstanceOf(TargetState.In.class);
         assertThat(served(RegionId.DEFAULT).of(A)).isEqualTo(5_000);
+    }
+
+    @Test
+    void a_failover_for_which_a_working_cdn_makes_room_is_kept_after_a_failed_write() {
         world.with(Specs.edge(A).maxShareBp(5_000));
         long plans = world.generation().sequence();
         world.provider.fail(new Fault.NotSent());

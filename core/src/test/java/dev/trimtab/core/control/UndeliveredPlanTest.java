@@ -96,6 +96,36 @@ class UndeliveredPlanTest {
     }
 
     @Test
+    void a_refused_failover_moves_fewer_users_when_the_demand_has_risen_meanwhile() {
+        world.with(Specs.edge(B).maxShareBp(6_000));
+        world.signals = new LoadSignals(0.5, new TreeMap<>());
+        world.provider.condition(Condition.READ_ONLY);
+        world.fail(A, FailureClass.STATUS);
+        world.run(Duration.ofSeconds(5));
+        assertThat(accepted().of(B)).isEqualTo(Shares.WHOLE);
+
+        world.signals = LoadSignals.NONE;
+        refusesWrites();
+
+        assertThat(world.provider.applied())
+                .extracting(set -> set.shares().of(B))
+                .containsOnly(5_000, 6_000);
+    }
+
+    @Test
+    void a_pin_above_a_capacity_takes_one_plan_however_often_writes_fail() {
+        world.with(Specs.edge(B).maxShareBp(6_000));
+        long plans = plans();
+        world.interventions()
+                .put(new Intervention.Pin("p1", WWW, Optional.empty(), Shares.inProportion(Map.of(B, 1L)), claim()));
+
+        refusesWrites();
+
+        assertThat(world.published().of(B)).isEqualTo(Shares.WHOLE);
+        assertThat(plans()).isEqualTo(plans + 1);
+    }
+
+    @Test
     void a_failover_that_is_withdrawn_does_not_count_for_the_changes_of_the_hour() {
         List<Instant> changes = world.stored.get(WWW).changes();
         world.provider.condition(Condition.READ_ONLY);

@@ -6,6 +6,7 @@ import dev.trimtab.decisions.cases.CaseText;
 import dev.trimtab.decisions.rules.Judge;
 import java.util.Map;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -1364,6 +1365,76 @@ class ExpectedSharesTest {
                 60m fail b 0% *
                 end 92m
                 """)).containsEntry("a", 2_500);
+    }
+
+    @Test
+    void users_leave_a_standby_with_errors_for_a_recovered_cdn_that_is_slow() {
+        assertThat(lastShares("""
+                edge a weight=100
+                edge b
+                1m fail a 100% *
+                5m fail a 0% *
+                5m slow a 300% *
+                10m fail b 15% *
+                end 30m
+                """)).containsOnlyKeys("a");
+    }
+
+    @Test
+    @Tag("decisions")
+    void a_day_after_a_cdn_became_slow_a_restarted_controller_accepts_its_latency() {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50
+                1m slow a 500% *
+                10m restart
+                end 24h25m
+                """)).containsEntry("a", 3_500);
+    }
+
+    @Test
+    void a_waiting_return_is_not_written_when_its_cdn_has_errors_again() {
+        assertThat(lastShares("""
+                edge a weight=90
+                edge b weight=10
+                provider dns1 rfc2136
+                1m fail a 100% *
+                2m fail a 0% *
+                22m api dns1 fails
+                23m fail a 15% *
+                25m30s api dns1 works
+                end 27m
+                """)).containsOnlyKeys("b");
+    }
+
+    @Test
+    void a_waiting_return_is_not_written_after_its_window() {
+        assertThat(lastShares("""
+                settings default failback=window windowTo=23
+                edge a weight=90
+                edge b weight=10
+                provider dns1 rfc2136
+                1m fail a 100% *
+                2m fail a 0% *
+                22m api dns1 fails
+                25m api dns1 works
+                end 27m
+                """)).containsOnlyKeys("b");
+    }
+
+    @Test
+    void a_waiting_failover_to_the_origin_goes_to_a_cdn_that_has_recovered_meanwhile() {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50
+                origin o
+                1m fail b 100% *
+                5m30s api dns1 fails
+                6m fail a 100% *
+                6m30s fail b 0% *
+                10m api dns1 works
+                end 12m
+                """)).containsOnlyKeys("b");
     }
 
     private static String alarms(String text) {

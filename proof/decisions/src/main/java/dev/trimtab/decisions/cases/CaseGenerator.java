@@ -158,6 +158,7 @@ public final class CaseGenerator {
         }
         narrowFaults();
         restarts();
+        lateWrites();
         long end = busy + configuration.settings().settles() + 600;
         if (configuration.settings().failback().equals("window")) {
             end = Math.max(end, 60L * configuration.settings().windowTo());
@@ -278,6 +279,25 @@ public final class CaseGenerator {
         int count = others.isEmpty() ? 0 : when.pick(List.of(0, 0, 0, 0, 1, 3));
         for (int i = 0; i < count; i++) {
             events.add(new CaseEvent.Restart(when.pick(others).t() + when.between(1, 200)));
+        }
+    }
+
+    /** All DNS providers fail around another event. So a plan waits for its write while the demand, or its reason, may change. */
+    private void lateWrites() {
+        SeededRandom late = SeededRandom.of(seed, "late writes");
+        List<CaseEvent> others = events.stream().filter(one -> one.t() < busy).toList();
+        if (others.isEmpty() || !late.chance(0.15)) {
+            return;
+        }
+        long from = Math.max(0, late.pick(others).t() - late.between(1, SHORTEST));
+        int lasts = late.between(SHORTEST, 150);
+        for (Provider provider : configuration.providers()) {
+            events.add(new CaseEvent.Provider(from, provider.name(), true));
+            events.add(new CaseEvent.Provider(from + lasts, provider.name(), false));
+        }
+        if (late.chance(0.4)) {
+            events.add(new CaseEvent.Demand(from, late.pick(List.of(0.6, 1.5))));
+            events.add(new CaseEvent.Demand(from + late.between(1, lasts), 1));
         }
     }
 

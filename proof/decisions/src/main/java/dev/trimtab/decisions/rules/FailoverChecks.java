@@ -19,9 +19,6 @@ import java.util.stream.Stream;
 
 /** What users expect when a CDN fails. */
 final class FailoverChecks implements Check {
-    /** Seconds between two probes of an agent. */
-    private static final int PROBE_INTERVAL = 10;
-
     /** Smaller shares do not count. */
     private static final int VISIBLE_BP = 100;
 
@@ -194,7 +191,7 @@ final class FailoverChecks implements Check {
 
     /**
      * Whether every edge is dead, and users go to this target all the same: it serves a page that fails at theirs, theirs
-     * is drained or a sorry page, or theirs was removed and another region needs a write.
+     * fails the same pages and is slow or full, theirs is drained or a sorry page, or theirs was removed and another region needs a write.
      */
     private static boolean bestLeft(Situation now, String region, String cdn) {
         boolean somePage = !now.servesNoPage(region, cdn, 0);
@@ -210,19 +207,21 @@ final class FailoverChecks implements Check {
                                                 || recoveredUnseen(now, region, from)
                                                 || now.isSorryPage(from)
                                                 || now.servesWhatFails(region, cdn, from)
-                                                || makesRoom(now, region, cdn, from)));
+                                                || (now.failAlike(region, cdn, from)
+                                                        && slowOrFull(now, region, from))));
     }
 
     /** Whether its outage is over, but not every agent has probed it since. */
     private static boolean recoveredUnseen(Situation now, String region, String cdn) {
-        return now.failing(region, cdn) == 0 && !now.usable(region, cdn, PROBE_INTERVAL);
+        return now.failing(region, cdn) == 0
+                && !now.usable(region, cdn, now.settings().interval());
     }
 
-    /** Whether users go to a CDN that fails the same pages, and those of another region take their limited room. */
-    private static boolean makesRoom(Situation now, String region, String to, String from) {
-        return now.failAlike(region, to, from)
-                && now.configuration().cdn(from).filter(Cdn::limited).isPresent()
-                && now.regions().stream().anyMatch(other -> now.gained(other, from) > 0);
+    /** Whether a CDN is slow, had too many users, or gives its limited room to those of another region. */
+    private static boolean slowOrFull(Situation now, String region, String cdn) {
+        boolean makesRoom = now.configuration().cdn(cdn).filter(Cdn::limited).isPresent()
+                && now.regions().stream().anyMatch(other -> now.gained(other, cdn) > 0);
+        return makesRoom || now.slow(region, cdn) || now.load(cdn, now.splitBefore()) > now.limit(cdn);
     }
 
     private void relieved(Situation now, String region, String cdn, Findings findings) {

@@ -386,6 +386,10 @@ final class Situation {
         return failing(region, cdn) == 1 && t - health(region, cdn).since() >= seconds;
     }
 
+    boolean slow(String region, String cdn) {
+        return health(region, cdn).slow() > 1;
+    }
+
     /** Whether every request was answered as usual for this many seconds. */
     boolean works(String region, String cdn, long seconds) {
         Health now = health(region, cdn);

@@ -208,8 +208,6 @@ final class WholeCaseChecks {
         boolean caches = now.configuration().cdns().stream().anyMatch(Cdn::cached);
         if (now.split().equals(now.splitBefore())
                 || now.anyPinned()
-                // A pin may be written late when the DNS provider fails.
-                || !now.writable()
                 || now.configuration().holdsOneAnswer()
                 || !now.capacitiesSuffice()) {
             return;

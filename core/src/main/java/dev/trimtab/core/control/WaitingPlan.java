@@ -1,0 +1,155 @@
+package dev.trimtab.core.control;
+
+import dev.trimtab.core.name.RegionId;
+import dev.trimtab.core.name.Shares;
+import dev.trimtab.core.plan.Move;
+import dev.trimtab.core.plan.Plan;
+import dev.trimtab.core.plan.Situation;
+import dev.trimtab.core.plan.TargetMemory;
+import dev.trimtab.core.plan.TargetStates;
+import dev.trimtab.core.port.PlanStore;
+import dev.trimtab.core.records.Generation;
+import dev.trimtab.core.records.Publication;
+import dev.trimtab.core.records.RecordSet;
+import dev.trimtab.core.safety.Decider;
+import dev.trimtab.core.safety.Decision;
+import dev.trimtab.core.spec.Automation;
+import dev.trimtab.core.sync.SyncStatus;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * An accepted plan that no provider has taken yet. It is written later only if it would still be decided: each step decides again
+ * from the shares that are served. Otherwise the plan is withdrawn, and the name goes on as if it had never been accepted.
+ */
+final class WaitingPlan {
+    /** Plans for a failover, an operator and a relief may wait together, each on top of the one before. */
+    private static final int PLANS_MAX = 3;
+
+    private WaitingPlan() {}
+
+    /** The state from which a step starts: without a waiting plan that is outdated. */
+    static NameState reviewed(NameState state, StepInput input) {
+        PlanStore.Memory memory = state.memory();
+        Optional<SyncStatus> newest = newestIfAllBehind(memory, input);
+        if (newest.isEmpty()) {
+            return state;
+        }
+        Publication accepted = memory.publication().orElseThrow();
+        RecordSet held = newest.get().held().orElseThrow();
+        TreeMap<RegionId, Shares> shares = new TreeMap<>(accepted.plan().shares());
+        shares.replaceAll((region, any) -> held.shares(region));
+        Plan served = new Plan(held.name(), shares, accepted.plan().reasons());
+        if (served.sameSharesAs(accepted.plan())) {
+            return state;
+        }
+        Instant since = memory.changes().stream()
+                .filter(newest.get().acceptedAt()::isBefore)
+                .min(Comparator.naturalOrder())
+                .orElse(accepted.at());
+        TargetStates states =
+                TargetMemory.withCachesPaused(memory.targetStates(), accepted.plan(), served, since, input.now());
+        // The earlier states are unknown after a restart, or when one of several waiting plans was written.
+        TargetStates earlier = state.withoutWaiting()
+                .filter(before -> before.generation().compareTo(newest.get().generation()) >= 0)
+                .map(PlanStore.Memory::targetStates)
+                .orElseGet(() -> accepted.move() == Move.RETURN
+                        ? TargetMemory.stillReturning(states, accepted.plan(), served, accepted.at())
+                        : states);
+        Generation next = memory.generation().next(input.fence().orElseThrow());
+        NameState withdrawn = state.with(new PlanStore.Memory(
+                Optional.of(new Publication(served, next, Move.REBALANCE, input.now())),
+                earlier,
+                memory.changes().stream().filter(since::isAfter).toList(),
+                memory.drift()));
+        return decidedAgain(accepted.plan(), withdrawn, input) ? state.with(memory.with(accepted, states)) : withdrawn;
+    }
+
+    /**
+     * The provider with the newest records, if the leader is certain that none has the published plan. One that is further behind may
+     * still send users to a CDN that they have left at the others.
+     */
+    private static Optional<SyncStatus> newestIfAllBehind(PlanStore.Memory memory, StepInput input) {
+        if (memory.publication().isEmpty()
+                || input.fence().isEmpty()
+                || input.records().writing()) {
+            return Optional.empty();
+        }
+        Collection<SyncStatus> statuses = input.records().statuses().values();
+        for (SyncStatus status : statuses) {
+            if (!lacks(status, memory.generation())) {
+                return Optional.empty();
+            }
+        }
+        return statuses.stream()
+                .filter(status -> status.held().isPresent())
+                .max(Comparator.comparing(SyncStatus::generation));
+    }
+
+    /** Whether a provider certainly does not hold a plan, and holds an older one or foreign records. */
+    private static boolean lacks(SyncStatus status, Generation plan) {
+        return status.held().isEmpty()
+                ? status.state() == SyncStatus.State.BLOCKED
+                : status.state() == SyncStatus.State.OUT_OF_SYNC
+                        && status.generation().compareTo(plan) < 0;
+    }
+
+    /** Whether new plans would make all moves of the accepted one at once. These moves need no second approval. */
+    private static boolean decidedAgain(Plan accepted, NameState withdrawn, StepInput input) {
+        Plan served = withdrawn.current().orElseThrow();
+        NameState state = withdrawn;
+        for (int plans = 0; plans < PLANS_MAX; plans++) {
+            Reconciler.Result next = Reconciler.step(state, input.aloneWithApproval(accepted));
+            if (next.decision().disposition() == Decision.Disposition.AWAIT_APPROVAL) {
+                next = Reconciler.step(
+                        state, input.aloneWithApproval(next.decision().wanted().orElseThrow()));
+            }
+            if (!next.decision().writes()) {
+                return plans == 0
+                        && approvedButFrozen(next.decision(), input)
+                        && accepted.between(served, next.decision().wanted().orElseThrow());
+            }
+            state = next.state();
+            if (accepted.between(served, state.current().orElseThrow())) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Such a failover waits for the end of the freeze, because a withdrawal would cost its approval. */
+    private static boolean approvedButFrozen(Decision decision, StepInput input) {
+        return decision.disposition() == Decision.Disposition.STAND_BY
+                && decision.move() == Move.ESCAPE
+                && input.name().automation() == Automation.RECOMMEND;
+    }
+
+    /** {@link NameState#withoutWaiting} after a step. Health is noted there, too, so that hold-downs stay true. */
+    static Optional<PlanStore.Memory> memoryWithout(NameState before, StepInput input, Decider.Outcome outcome) {
+        Optional<PlanStore.Memory> earlier = waits(before.memory(), input)
+                ? before.withoutWaiting()
+                : Optional.of(before.memory()).filter(any -> outcome.decision().writes());
+        return earlier.flatMap(memory -> memory.publication().map(written -> {
+            Situation unchanged =
+                    input.situation(memory).with(outcome.situation().interventions());
+            return memory.with(written, TargetMemory.after(unchanged, Optional.empty()));
+        }));
+    }
+
+    /** Whether the published plan changes shares, and no provider is known to have taken it. */
+    private static boolean waits(PlanStore.Memory memory, StepInput input) {
+        return input.records().progress(memory.generation()).holding() == 0
+                && lastChange(memory).isPresent();
+    }
+
+    /** Empty after a withdrawal. That only restores the served shares, so it is not among the changes of the hour. */
+    static Optional<Situation.LastChange> lastChange(PlanStore.Memory memory) {
+        return memory.publication()
+                .filter(plan ->
+                        plan.move() != Move.REBALANCE || memory.changes().contains(plan.at()))
+                .map(plan -> new Situation.LastChange(plan.at(), plan.move()));
+    }
+}
