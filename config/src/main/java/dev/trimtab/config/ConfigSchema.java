@@ -219,7 +219,7 @@ final class ConfigSchema {
                     "warm",
                     new Range(Amount.PERCENT, "0%", "10%"),
                     "0%",
-                    "share that a standby always gets to keep its cache warm"),
+                    "share that keeps the cache of a standby warm, if all providers have weights"),
             optional(
                     "sorryAfter",
                     TextFormats.DURATION,

@@ -468,13 +468,13 @@ final class Departures {
     /**
      * The largest share of a partly failing target: at least half of its configured share, or a small one when many
      * requests fail. Each step may move twice the share moved so far: the other CDN has carried that, and is still
-     * better. Without a share to divide, all users leave when many requests fail or their own edge is only slow, and none before.
+     * better. Without a share to divide, all users leave when many requests fail or no return will move them, and none before.
      */
     private int reducedBp(Target from) {
         boolean large = anyAlternative(from, TargetComparison::large);
         int held = from.heldBp();
         if (!inSteps(from)) {
-            return large || failsUsersOfSlowEdge(from) ? 0 : held;
+            return large || standbyFailsWithoutReturn(from) ? 0 : held;
         }
         int configured = from.configuredBp();
         int step = Math.max(situation.failback().stepMaxBp(), STEP_TIMES * movedBp(from));
@@ -503,13 +503,12 @@ final class Departures {
         return !situation.oneAnswer() && from.weight() > 0;
     }
 
-    /** Whether a standby has errors, and users of an edge that is only slow now. No return would bring them back. */
-    private boolean failsUsersOfSlowEdge(Target from) {
+    /** Whether a standby has errors, and no healthy edge will take its users back in steps. */
+    private boolean standbyFailsWithoutReturn(Target from) {
         return from.edge()
                 && from.weight() == 0
                 && !from.verdict().slowOnly()
-                && targets()
-                        .anyMatch(to -> !to.in() && !to.ending() && to.returns().onlySlow() && alternative(from, to));
+                && targets().noneMatch(to -> to.weight() > 0 && !to.in() && to.healthy() && alternative(from, to));
     }
 
     /** Whether a partial move helps. Requires a quorum for DEGRADED: the newest probes alone may come from one network. */

@@ -298,13 +298,14 @@ final class GoalMoves {
                 && !situation.reached(under.steppedAt().plus(soon)));
     }
 
-    /** The largest share of a target without a return. A standby gets more only in a failover. */
+    /** The largest share of a target without a return. A standby takes the users of an origin in steps. */
     private int mayGain(Target to) {
         if (!to.in() || !to.healthy() || signal(to).isPresent()) {
             return 0;
         }
         if (to.weight() == 0) {
-            return to.spec().warmBp();
+            boolean relievesOrigin = to.edge() && situation.originStandsIn(to.region()) && !pauses();
+            return relievesOrigin ? to.heldBp() + failback.stepMaxBp() : to.warmBp();
         }
         // With one answer, any gain moves all users.
         int own = situation.oneAnswer() ? 0 : to.configuredBp();
@@ -519,9 +520,7 @@ final class GoalMoves {
     /** The share with which a return ends. An origin without a weight gets users only from a failing or full target. */
     private int fullBp(Target to) {
         int planned = to.shareIn(goal().plan());
-        return to.edge() || to.weight() > 0
-                ? planned
-                : Math.min(planned, to.spec().warmBp());
+        return to.edge() || to.weight() > 0 ? planned : Math.min(planned, to.warmBp());
     }
 
     private boolean arrived(RegionId region) {

@@ -126,7 +126,7 @@ record GoalShares(Situation situation, Plan plan, boolean limited, boolean enoug
                 Target target = situation.target(region, cdn);
                 keep.remove(cdn);
                 if (target.weight() == 0 && target.spec().standby()) {
-                    keep.put(cdn, Math.min(target.spec().warmBp(), withoutTarget(keep)));
+                    keep.put(cdn, Math.min(target.warmBp(), withoutTarget(keep)));
                 }
             }
             if (withoutTarget(keep) > 0) {

@@ -85,7 +85,7 @@ public record Situation(
                 if (held.of(target.cdn()) * weights != (long) Shares.WHOLE * weight
                         || !target.healthy()
                         || !targetStates.in(region, target.cdn())
-                        || (weight == 0 && target.spec().warmBp() > 0)
+                        || (weight == 0 && target.warmBp() > 0)
                         || target.barred().isPresent()
                         || target.ending()) {
                     return false;
@@ -281,7 +281,7 @@ public record Situation(
             StateWithRelapses standing = targetStates.of(first ? RegionId.DEFAULT : target.region(), target.cdn());
             boolean drained = standing.state() instanceof TargetState.Drained;
             if (drained ? !target.drained() : startsWithoutUsers(standing, target)) {
-                states.put(target.key(), withoutHoldDown(standing));
+                states.put(target.key(), withoutHoldDown(standing, target));
             } else if (first) {
                 states.put(target.key(), standing);
             }
@@ -319,8 +319,13 @@ public record Situation(
                 && target.healthy();
     }
 
-    /** The state before a drain if the CDN had failed, otherwise one in which the hold-down is over. */
-    private StateWithRelapses withoutHoldDown(StateWithRelapses standing) {
+    /** The state before a drain if the CDN had failed. Otherwise it is in use if no users have left, or its hold-down is over. */
+    private StateWithRelapses withoutHoldDown(StateWithRelapses standing, Target target) {
+        if (standing.state().out().isEmpty()
+                && target.weight() > 0
+                && target.heldBp() >= Math.max(1, target.configuredBp())) {
+            return standing.with(new TargetState.In());
+        }
         Duration holdDown = standing.relapses().holdDown(name.failback(), now);
         Instant over = now.minus(holdDown);
         TargetState.Out rested = new TargetState.Out(over, holdDown, Optional.of(over));

@@ -45,6 +45,11 @@ record Target(Situation situation, RegionId region, CdnId cdn) {
                 .configuredBp(region, situation.name().target(cdn).orElseThrow());
     }
 
+    /** The share that keeps a standby warm. Where a provider holds one answer, it would move all users. */
+    int warmBp() {
+        return situation.oneAnswer() ? 0 : spec().warmBp();
+    }
+
     /** The published share, in basis points. */
     int heldBp() {
         return situation.current().isEmpty() ? 0 : shareIn(situation.current().get());
@@ -56,7 +61,7 @@ record Target(Situation situation, RegionId region, CdnId cdn) {
 
     /** Whether it has no weight, and serves users of other targets. */
     boolean standsIn() {
-        return weight() == 0 && heldBp() > spec().warmBp();
+        return weight() == 0 && heldBp() > warmBp();
     }
 
     /** Whether it is an edge with too few users to keep its cache warm. */

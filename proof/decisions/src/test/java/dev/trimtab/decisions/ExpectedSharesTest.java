@@ -1437,6 +1437,45 @@ class ExpectedSharesTest {
                 """)).containsOnlyKeys("b");
     }
 
+    @Test
+    void users_go_from_the_origin_to_a_standby_in_steps_when_it_has_room() {
+        assertThat(lastShares("""
+                edge a weight=100
+                edge b capacity=40%
+                origin o
+                1m fail a 100% *
+                10m capacity b 100%
+                end 17m
+                """)).containsEntry("b", 6_000);
+    }
+
+    @Test
+    void users_leave_a_standby_with_errors_for_one_without() {
+        assertThat(lastShares("""
+                edge a weight=100
+                edge b
+                edge c
+                1m fail a 100% *
+                3m fail b 12% *
+                end 25m
+                """)).containsOnlyKeys("c");
+    }
+
+    @Test
+    void a_drain_that_was_never_written_does_not_put_its_cdn_behind_a_standby() {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50
+                edge c
+                30s api dns1 fails
+                1m drain d1 a * until 1h
+                2m end d1
+                2m drain d2 b * until 1h
+                4m api dns1 works
+                end 6m
+                """)).containsOnlyKeys("a");
+    }
+
     private static String alarms(String text) {
         return Judge.run(CaseText.read("region default 100%\n" + text)).alarms().toString();
     }

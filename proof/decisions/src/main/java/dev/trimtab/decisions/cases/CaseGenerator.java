@@ -63,7 +63,11 @@ public final class CaseGenerator {
                 ? List.of(Configuration.CHECKED, Configuration.CHECKED + 2)
                 : List.of(Configuration.CHECKED);
         return new Configuration(
-                probed(settings(random, seed), seed), regions, cdns(random, regions), providers, names);
+                probed(settings(random, seed), seed),
+                regions,
+                withStandbys(cdns(random, regions), seed),
+                providers,
+                names);
     }
 
     private static Settings probed(Settings settings, long seed) {
@@ -143,6 +147,18 @@ public final class CaseGenerator {
         return cdns;
     }
 
+    /** Sometimes the second CDN stands by, too, and standbys are kept warm. */
+    private static List<Cdn> withStandbys(List<Cdn> cdns, long seed) {
+        SeededRandom standbys = SeededRandom.of(seed, "standbys");
+        if (standbys.chance(0.08)) {
+            cdns.set(1, cdns.get(1).withWeight(0));
+        }
+        cdns.replaceAll(cdn -> cdn.kind() == Cdn.Kind.EDGE && cdn.weight(Cdn.DEFAULT) == 0
+                ? cdn.withStandby(standbys.pick(List.of(0, 0, 1, 5)))
+                : cdn);
+        return cdns;
+    }
+
     // ---- what happens
 
     private Case generate() {
@@ -200,7 +216,9 @@ public final class CaseGenerator {
                             .count()
                     > 2;
             boolean first = changes.stream().noneMatch(Change.Remove.class::isInstance);
-            change(edge && enough && first, new Change.Remove(t, cdn.name()));
+            boolean lastInUse =
+                    configuration.cdns().stream().allMatch(one -> one.equals(cdn) || one.weight(Cdn.DEFAULT) == 0);
+            change(edge && enough && first && !lastInUse, new Change.Remove(t, cdn.name()));
         } else if (kind <= 89) {
             String provider = configuration.providers().getLast().name();
             events.add(new CaseEvent.Provider(t, provider, true));

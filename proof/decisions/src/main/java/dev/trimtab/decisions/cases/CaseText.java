@@ -106,6 +106,7 @@ public final class CaseText {
                 case "capacity" -> cdn.withCapacity(percent(pair[1]));
                 case "warm" -> cdn.withCache(percent(pair[1]), cdn.cold());
                 case "cold" -> cdn.withCache(cdn.warm(), percent(pair[1]));
+                case "standby" -> cdn.withStandby(percent(pair[1]));
                 case "gate" -> cdn.withGate(true);
                 default -> throw new IllegalArgumentException("unknown word " + word);
             };
@@ -238,6 +239,9 @@ public final class CaseText {
                     .append("% cold=")
                     .append(cdn.cold())
                     .append('%');
+        }
+        if (cdn.standby() > 0) {
+            line.append(" standby=").append(cdn.standby()).append('%');
         }
         return line.append(cdn.gated() ? " gate" : "").toString();
     }

@@ -13,9 +13,17 @@ import java.util.TreeMap;
  * @param warm hit ratio of its caches; 0 when not configured
  * @param cold hit ratio after a time without users
  * @param gated for an origin: whether a gate must open before users can reach it
+ * @param standby the share that keeps it warm; it ends when the CDN gets a weight
  */
 public record Cdn(
-        String name, Kind kind, SortedMap<String, Integer> weights, int capacity, int warm, int cold, boolean gated) {
+        String name,
+        Kind kind,
+        SortedMap<String, Integer> weights,
+        int capacity,
+        int warm,
+        int cold,
+        boolean gated,
+        int standby) {
     /** The order in which they take users over. */
     public enum Kind {
         EDGE,
@@ -31,7 +39,7 @@ public record Cdn(
     public static final String DEFAULT = "default";
 
     public static Cdn of(String name, Kind kind, int weight) {
-        return new Cdn(name, kind, new TreeMap<>(Map.of(DEFAULT, weight)), 100, 0, 0, false);
+        return new Cdn(name, kind, new TreeMap<>(Map.of(DEFAULT, weight)), 100, 0, 0, false, 0);
     }
 
     public int weight(String region) {
@@ -47,7 +55,7 @@ public record Cdn(
     }
 
     public Cdn withWeights(SortedMap<String, Integer> next) {
-        return new Cdn(name, kind, next, capacity, warm, cold, gated);
+        return new Cdn(name, kind, next, capacity, warm, cold, gated, 0);
     }
 
     public Cdn withWeight(int weight) {
@@ -55,14 +63,18 @@ public record Cdn(
     }
 
     public Cdn withCapacity(int percent) {
-        return new Cdn(name, kind, weights, percent, warm, cold, gated);
+        return new Cdn(name, kind, weights, percent, warm, cold, gated, standby);
     }
 
     public Cdn withCache(int whenWarm, int whenCold) {
-        return new Cdn(name, kind, weights, capacity, whenWarm, whenCold, gated);
+        return new Cdn(name, kind, weights, capacity, whenWarm, whenCold, gated, standby);
     }
 
     public Cdn withGate(boolean gate) {
-        return new Cdn(name, kind, weights, capacity, warm, cold, gate);
+        return new Cdn(name, kind, weights, capacity, warm, cold, gate, standby);
+    }
+
+    public Cdn withStandby(int percent) {
+        return new Cdn(name, kind, weights, capacity, warm, cold, gated, percent);
     }
 }

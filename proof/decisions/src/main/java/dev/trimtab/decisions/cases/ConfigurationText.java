@@ -57,7 +57,8 @@ final class ConfigurationText {
         String capacity = cdn.limited() ? ", capacity: { maxShare: " + cdn.capacity() + "% }" : "";
         String cache = cdn.cached() ? ", cache: { warm: " + cdn.warm() + "%, cold: " + cdn.cold() + "% }" : "";
         String gate = cdn.gated() ? ", bypass: { gate: \"https://gate.example.net/\" }" : "";
-        return "  - { name: " + cdn.name() + ", kind: " + cdn.kind().word() + capacity + cache + gate + " }";
+        String standby = cdn.standby() > 0 ? ", standby: true, warm: " + cdn.standby() + "%" : "";
+        return "  - { name: " + cdn.name() + ", kind: " + cdn.kind().word() + capacity + cache + gate + standby + " }";
     }
 
     private static void vantages(Configuration configuration, List<String> lines) {

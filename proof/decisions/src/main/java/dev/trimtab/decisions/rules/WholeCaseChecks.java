@@ -111,9 +111,16 @@ final class WholeCaseChecks {
         int sum = last.configuration().cdns().stream()
                 .mapToInt(cdn -> cdn.weight(region))
                 .sum();
+        float byWeight = 10_000f
+                - 100
+                        * last.configuration().cdns().stream()
+                                .mapToInt(Cdn::standby)
+                                .sum();
         for (Cdn cdn : last.configuration().cdns()) {
             if (cdn.weight(region) > 0) {
-                shares.put(cdn.name(), Math.round(10_000f * cdn.weight(region) / sum));
+                shares.put(cdn.name(), Math.round(byWeight * cdn.weight(region) / sum));
+            } else if (cdn.standby() > 0 && sum > 0) {
+                shares.put(cdn.name(), 100 * cdn.standby());
             }
         }
         return shares;
