@@ -42,6 +42,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * One step of one name: plan, safety rules, decision, and the state to go on from. A pure function, and the only
@@ -131,7 +132,7 @@ public final class Reconciler {
         Decider.Outcome alone = candidate.outcome();
         Decider.Outcome outcome = alone.moves().isEmpty() ? alone : Decider.withOtherNames(asked, alone);
         Decision decision = outcome.decision();
-        SortedMap<Condition, Instant> satisfied = satisfied(asked, decision);
+        SortedMap<Condition, Instant> satisfied = satisfied(asked, outcome);
         boolean continues = StepEvents.continues(before.decision(), decision);
         NameState after = new NameState(
                 memory(candidate, outcome),
@@ -204,13 +205,20 @@ public final class Reconciler {
         return new Decision(Optional.empty(), Move.FIRST, Optional.of(hold), Decision.Disposition.HOLD, because, now);
     }
 
-    /** Since when the conditions of custom rules are true for the plan. */
-    private static SortedMap<Condition, Instant> satisfied(Decider.Input asked, Decision decision) {
-        return decision.wanted()
-                .filter(wanted -> rulesMeasureTime(asked.situation().spec()))
-                .map(wanted ->
-                        SafetyReview.satisfied(asked.review(asked.situation().current(), wanted, decision.move())))
-                .orElse(Collections.emptySortedMap());
+    /**
+     * Since when the conditions of custom rules are true for the published plan or a proposed one. A plan that a rule refuses must not
+     * restart the time for one that it would allow.
+     */
+    private static SortedMap<Condition, Instant> satisfied(Decider.Input asked, Decider.Outcome outcome) {
+        if (!rulesMeasureTime(asked.situation().spec())) {
+            return Collections.emptySortedMap();
+        }
+        Optional<Plan> current = asked.situation().current();
+        TreeMap<Condition, Instant> since = new TreeMap<>();
+        Stream.concat(current.stream(), outcome.tried().stream())
+                .forEach(plan -> since.putAll(SafetyReview.satisfied(
+                        asked.review(current, plan, outcome.decision().move()))));
+        return since;
     }
 
     private static PlanStore.Memory memory(Candidate candidate, Decider.Outcome outcome) {

@@ -46,6 +46,7 @@ public final class Decider {
     private final Situation situation;
     private final Planner planner;
     private final TreeMap<RegionId, List<String>> notes = new TreeMap<>();
+    private final List<Plan> tried = new ArrayList<>();
 
     /** The drains and pins that safety rules hold, the newest first. */
     private final List<Decision> heldInterventions = new ArrayList<>();
@@ -93,8 +94,13 @@ public final class Decider {
     /**
      * @param moves that the decision is about; empty when nothing asks for any
      * @param situation with only those drains and pins that no rule holds
+     * @param tried all plans that were proposed on the way
      */
-    public record Outcome(Decision decision, Optional<Planner.Proposal> moves, Situation situation) {}
+    public record Outcome(Decision decision, Optional<Planner.Proposal> moves, Situation situation, List<Plan> tried) {
+        public Outcome(Decision decision, Optional<Planner.Proposal> moves, Situation situation) {
+            this(decision, moves, situation, List.of());
+        }
+    }
 
     public static Outcome decide(Input input) {
         Situation situation = input.situation();
@@ -136,11 +142,16 @@ public final class Decider {
     public static Outcome withOtherNames(Input input, Outcome alone) {
         List<RuleResult> results = input.examine(alone.moves().orElseThrow());
         return hold(results).isPresent() == alone.decision().holds()
-                ? new Outcome(alone.decision().with(results), alone.moves(), alone.situation())
+                ? new Outcome(alone.decision().with(results), alone.moves(), alone.situation(), alone.tried())
                 : decide(input);
     }
 
     private Outcome decide() {
+        Outcome first = firstWriteOrWait();
+        return new Outcome(first.decision(), first.moves(), situation, tried);
+    }
+
+    private Outcome firstWriteOrWait() {
         Optional<Outcome> waits = Optional.empty();
         for (Why why : Why.values()) {
             Optional<Outcome> next = decide(why);
@@ -176,6 +187,7 @@ public final class Decider {
                 return held;
             }
             Planner.Proposal moves = proposed.get();
+            tried.add(moves.plan());
             List<RuleResult> results = input.examine(moves);
             Optional<RuleResult> hold = hold(results);
             if (hold.isEmpty() && !moves.early().isEmpty()) {

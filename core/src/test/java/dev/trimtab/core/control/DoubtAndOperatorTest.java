@@ -91,6 +91,44 @@ class DoubtAndOperatorTest {
     }
 
     @Test
+    void a_refused_failover_does_not_restart_the_time_of_a_rule_that_allows_a_smaller_one() {
+        healthy();
+        world.configure(List.of(new SafetyRuleSpec(
+                "b-at-most-70",
+                Fact.SHARE_OF,
+                Optional.of(B),
+                SafetyRuleSpec.Bound.AT_MOST,
+                7_000,
+                Duration.ofSeconds(30))));
+
+        world.fail(A, FailureClass.STATUS);
+        world.run(Duration.ofSeconds(20));
+        assertThat(world.published().of(B)).isEqualTo(5_000);
+
+        world.run(Duration.ofSeconds(20));
+        assertThat(world.published().of(B)).isEqualTo(7_000);
+    }
+
+    @Test
+    void the_time_of_a_rule_runs_for_a_second_choice_that_alone_satisfies_it() {
+        world.with(Specs.edge(World.C)).withNames(name -> name.target(World.C, 0));
+        world.repair(World.C);
+        healthy();
+        world.configure(List.of(new SafetyRuleSpec(
+                "two-edges",
+                Fact.EDGES_LIVE,
+                Optional.empty(),
+                SafetyRuleSpec.Bound.AT_LEAST,
+                2,
+                Duration.ofSeconds(30))));
+
+        world.fail(A, FailureClass.STATUS);
+        world.run(Duration.ofSeconds(45));
+
+        assertThat(world.published().of(World.C)).isEqualTo(5_000);
+    }
+
+    @Test
     void a_rule_on_an_unknown_load_keeps_users_off_the_origin_and_stops_no_other_move() {
         SafetyRuleSpec load = new SafetyRuleSpec(
                 "load", Fact.ORIGIN_RPS, Optional.empty(), SafetyRuleSpec.Bound.AT_MOST, 1_000, Duration.ZERO);
