@@ -6,7 +6,6 @@ import dev.trimtab.core.plan.Move;
 import dev.trimtab.core.plan.Plan;
 import dev.trimtab.core.plan.Situation;
 import dev.trimtab.core.plan.TargetMemory;
-import dev.trimtab.core.plan.TargetStates;
 import dev.trimtab.core.port.PlanStore;
 import dev.trimtab.core.records.Generation;
 import dev.trimtab.core.records.Publication;
@@ -31,7 +30,7 @@ final class WaitingPlan {
 
     private WaitingPlan() {}
 
-    /** The state from which a step starts: without a waiting plan that is outdated. */
+    /** The state from which a step starts. While a plan waits, the caches that it would fill stay cold. */
     static NameState reviewed(NameState state, StepInput input) {
         PlanStore.Memory memory = state.memory();
         Optional<SyncStatus> newest = newestIfAllBehind(memory, input);
@@ -43,29 +42,43 @@ final class WaitingPlan {
         TreeMap<RegionId, Shares> shares = new TreeMap<>(accepted.plan().shares());
         shares.replaceAll((region, any) -> held.shares(region));
         Plan served = new Plan(held.name(), shares, accepted.plan().reasons());
-        if (served.sameSharesAs(accepted.plan())) {
+        if (accepted.plan().roundsTo(served)) {
             return state;
         }
         Instant since = memory.changes().stream()
                 .filter(newest.get().acceptedAt()::isBefore)
                 .min(Comparator.naturalOrder())
                 .orElse(accepted.at());
-        TargetStates states =
-                TargetMemory.withCachesPaused(memory.targetStates(), accepted.plan(), served, since, input.now());
-        // The earlier states are unknown after a restart, or when one of several waiting plans was written.
-        TargetStates earlier = state.withoutWaiting()
+        PlanStore.Memory waiting = memory.with(
+                accepted,
+                TargetMemory.withCachesPaused(memory.targetStates(), accepted.plan(), served, since, input.now()));
+        PlanStore.Memory earlier = state.withoutWaiting()
                 .filter(before -> before.generation().compareTo(newest.get().generation()) >= 0)
-                .map(PlanStore.Memory::targetStates)
-                .orElseGet(() -> accepted.move() == Move.RETURN
-                        ? TargetMemory.stillReturning(states, accepted.plan(), served, accepted.at())
-                        : states);
+                .filter(before -> before.publication().orElseThrow().plan().roundsTo(served))
+                .orElseGet(() -> estimatedWithout(waiting, served, since));
+        if (decidedAgain(accepted.plan(), state.with(earlier), input)) {
+            return state.with(waiting);
+        }
         Generation next = memory.generation().next(input.fence().orElseThrow());
-        NameState withdrawn = state.with(new PlanStore.Memory(
-                Optional.of(new Publication(served, next, Move.REBALANCE, input.now())),
-                earlier,
-                memory.changes().stream().filter(since::isAfter).toList(),
-                memory.drift()));
-        return decidedAgain(accepted.plan(), withdrawn, input) ? state.with(memory.with(accepted, states)) : withdrawn;
+        Publication restored =
+                new Publication(earlier.publication().orElseThrow().plan(), next, Move.REBALANCE, input.now());
+        return state.with(
+                new PlanStore.Memory(Optional.of(restored), earlier.targetStates(), earlier.changes(), memory.drift()));
+    }
+
+    /**
+     * The memory without the waiting plans is unknown after a restart, or when only some of them were written.
+     *
+     * @param since when the first of them was accepted
+     */
+    private static PlanStore.Memory estimatedWithout(PlanStore.Memory waiting, Plan served, Instant since) {
+        Publication accepted = waiting.publication().orElseThrow();
+        return new PlanStore.Memory(
+                Optional.of(new Publication(served, accepted.generation(), Move.REBALANCE, since)),
+                accepted.move() == Move.RETURN
+                        ? TargetMemory.stillReturning(waiting.targetStates(), accepted.plan(), served, accepted.at())
+                        : waiting.targetStates(),
+                waiting.changes().stream().filter(since::isAfter).toList());
     }
 
     /**
@@ -97,10 +110,13 @@ final class WaitingPlan {
                         && status.generation().compareTo(plan) < 0;
     }
 
-    /** Whether new plans would make all moves of the accepted one at once. These moves need no second approval. */
-    private static boolean decidedAgain(Plan accepted, NameState withdrawn, StepInput input) {
-        Plan served = withdrawn.current().orElseThrow();
-        NameState state = withdrawn;
+    /**
+     * Whether new plans would make all moves of the accepted one at once. These moves need no second approval. The steps here know
+     * no providers, so they review no plan in turn.
+     */
+    private static boolean decidedAgain(Plan accepted, NameState earlier, StepInput input) {
+        Plan served = earlier.current().orElseThrow();
+        NameState state = earlier;
         for (int plans = 0; plans < PLANS_MAX; plans++) {
             Reconciler.Result next = Reconciler.step(state, input.aloneWithApproval(accepted));
             if (next.decision().disposition() == Decision.Disposition.AWAIT_APPROVAL) {

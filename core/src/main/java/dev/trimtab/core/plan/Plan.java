@@ -85,6 +85,11 @@ public record Plan(SteeredName name, SortedMap<RegionId, Shares> shares, SortedM
                                 to.in(region).of(cdn))));
     }
 
+    /** Whether a provider that holds this plan may serve those shares. */
+    public boolean roundsTo(Plan served) {
+        return between(served, served) && served.between(this, this);
+    }
+
     private static boolean nearlyBetween(int bp, int fromBp, int toBp) {
         int nearest = Math.clamp(bp, Math.min(fromBp, toBp), Math.max(fromBp, toBp));
         return nearest == 0 ? bp == 0 : Math.abs(bp - nearest) < TargetMemory.WHOLE_STEP_BP;

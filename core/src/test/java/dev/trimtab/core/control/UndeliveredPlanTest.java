@@ -19,6 +19,7 @@ import dev.trimtab.core.name.Shares;
 import dev.trimtab.core.name.SteeredName;
 import dev.trimtab.core.observe.LoadSignals;
 import dev.trimtab.core.plan.Move;
+import dev.trimtab.core.records.Capabilities;
 import dev.trimtab.core.records.Generation;
 import dev.trimtab.core.spec.Answer;
 import dev.trimtab.core.spec.Automation;
@@ -110,6 +111,29 @@ class UndeliveredPlanTest {
         assertThat(world.provider.applied())
                 .extracting(set -> set.shares().of(B))
                 .containsOnly(5_000, 6_000);
+    }
+
+    @Test
+    void a_withdrawal_restores_the_planned_shares_not_the_rounded_ones() {
+        World rounding = new World(new Capabilities(
+                        Capabilities.Weights.APPROXIMATE, 255, Capabilities.CompareAndSet.VALUE, false, true))
+                .run(Duration.ofSeconds(10));
+        assertThat(rounding.published().of(A)).isNotEqualTo(5_000);
+        rounding.provider.condition(Condition.READ_ONLY);
+        rounding.fail(A, FailureClass.STATUS);
+        rounding.run(Duration.ofSeconds(5));
+
+        rounding.repair(A);
+        rounding.run(Duration.ofSeconds(20));
+
+        assertThat(rounding.stored
+                        .get(WWW)
+                        .publication()
+                        .orElseThrow()
+                        .plan()
+                        .in(RegionId.DEFAULT)
+                        .of(A))
+                .isEqualTo(5_000);
     }
 
     @Test
