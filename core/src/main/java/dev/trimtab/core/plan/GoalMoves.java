@@ -324,15 +324,19 @@ final class GoalMoves {
 
     /** Why signals keep a target in use from getting more users. */
     private Optional<String> signal(Target to) {
-        return SignalGate.holds(to).filter(why -> !stranded(to.region()));
+        return SignalGate.holds(to).filter(why -> !takesStranded(to));
     }
 
     /**
      * Whether users are on an origin or a standby although no target has failed, as after a drill. They leave whatever the signals
-     * say: the same signals may have stopped the drill.
+     * say: the same signals may have stopped the drill. If the target has a limit, they may be there for that reason instead.
      */
-    private boolean stranded(RegionId region) {
-        return situation.probed(region).allMatch(target -> target.weight() == 0 || target.in())
+    private boolean takesStranded(Target to) {
+        RegionId region = to.region();
+        boolean afterOperator =
+                situation.changed().filter(last -> last.move() == Move.OPERATOR).isPresent();
+        return (afterOperator || !to.spec().limited())
+                && situation.probed(region).allMatch(target -> target.weight() == 0 || target.in())
                 && situation.targets(region).anyMatch(Target::standsIn);
     }
 

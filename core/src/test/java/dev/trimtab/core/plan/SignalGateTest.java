@@ -142,6 +142,24 @@ class SignalGateTest {
     }
 
     @Test
+    void users_for_whom_a_cdn_had_no_room_wait_for_its_signals() {
+        PlanBench bench = new PlanBench();
+        bench.cdn(Specs.edge(A).maxShareBp(6_000).signals(Measure.ERROR_RATIO));
+        bench.cdn(Specs.edge(B).maxShareBp(3_000));
+        bench.cdn(Specs.origin(ORIGIN).maxShareBp(1_500));
+        bench.readings.put("a-errorRatio", AWAY);
+        bench.round();
+
+        bench.cdn(Specs.edge(A).maxShareBp(8_000).signals(Measure.ERROR_RATIO));
+        bench.after(LONG);
+        assertThat(bench.share(ORIGIN)).isEqualTo(1_000);
+
+        bench.readings.put("a-errorRatio", new Reading.Known(0));
+        bench.after(LONG);
+        assertThat(bench.share(ORIGIN)).isZero();
+    }
+
+    @Test
     void without_signals_nothing_is_asked_for() {
         PlanBench without = recovered(AWAY);
         without.cdn(Specs.edge(A));

@@ -563,7 +563,7 @@ final class Blockers {
 
     /** Whether another target could take a few more of the users. */
     private boolean hasRoom(CdnId other, AnsweredShares answered) {
-        if (!FullCdns.limited(round.spec().cdn(other))) {
+        if (!round.spec().cdn(other).limited()) {
             return true;
         }
         TreeMap<CdnId, Integer> more = new TreeMap<>(answered.asking());
