@@ -178,7 +178,7 @@ final class ConfigSchema {
                                                     "a percentage, or a whole number of requests a second"),
                                             0),
                                     "",
-                                    "limit for one region: requests a second, less `headroom`, or a percentage of all users'"
+                                    "limit for one region that a name steers separately: requests a second, less `headroom`, or a percentage of all users'"
                                             + " traffic, which `headroom` does not reduce"),
                             optional(
                                     "maxRps",

@@ -437,7 +437,8 @@ final class Departures {
     private Optional<Departure> relief(Target from) {
         // Users on an origin need free room more than those of a slow edge.
         boolean waits = from.returns().reducedForLatency() && situation.originStandsIn(region);
-        if (waits || from.sorryPage() || !(from.ending() || gains(from) || joins(from))) {
+        boolean failsPartly = gains(from) || joins(from);
+        if (waits || from.sorryPage() || !(from.ending() || failsPartly)) {
             return Optional.empty();
         }
         List<List<CdnId>> to = ranked(
@@ -448,7 +449,9 @@ final class Departures {
                                 || TargetComparison.gains(from.verdict(), other.verdict())
                                 || TargetComparison.likelyGain(from.verdict(), other.verdict())),
                 Departures::takesByWeight);
-        return leave(from, from.heldBp() - (from.ending() ? endingBp(from) : reducedBp(from)), to, Optional::empty);
+        int keepsBp =
+                Math.min(from.ending() ? endingBp(from) : Shares.WHOLE, failsPartly ? reducedBp(from) : Shares.WHOLE);
+        return leave(from, from.heldBp() - keepsBp, to, Optional::empty);
     }
 
     /**
@@ -503,12 +506,16 @@ final class Departures {
         return !situation.oneAnswer() && from.weight() > 0;
     }
 
-    /** Whether a standby has errors, and no healthy edge will take its users back in steps. */
+    /** Whether a standby has errors, and no edge is about to take its users back in steps. */
     private boolean standbyFailsWithoutReturn(Target from) {
+        Predicate<Target> returns = to -> to.weight() > 0
+                && !to.ending()
+                && to.returns().expected()
+                && to.returns().open();
         return from.edge()
                 && from.weight() == 0
                 && !from.verdict().slowOnly()
-                && targets().noneMatch(to -> to.weight() > 0 && !to.in() && to.healthy() && alternative(from, to));
+                && targets().noneMatch(returns.and(to -> alternative(from, to)));
     }
 
     /** Whether a partial move helps. Requires a quorum for DEGRADED: the newest probes alone may come from one network. */
@@ -532,9 +539,11 @@ final class Departures {
                 .anyMatch(to -> alternative(from, to) && better.test(from.verdict(), to.verdict()));
     }
 
-    /** Whether an edge may take part of the share of another target. */
+    /** Whether a target may take part of another one's share. An origin takes only users with errors, and needs a weight for those of an edge. */
     private static boolean alternative(Target from, Target to) {
-        return !to.equals(from) && to.edge() && to.usable() && to.returns().mayRelieve(from);
+        boolean errors = from.is(Verdict.State.DEGRADED) && !from.verdict().slowOnly();
+        boolean suitable = to.edge() || (errors && !to.sorryPage() && (to.weight() > 0 || !from.edge()));
+        return !to.equals(from) && suitable && to.usable() && to.returns().mayRelieve(from);
     }
 
     // ---- the order of targets

@@ -248,6 +248,17 @@ class PlanningTest {
     }
 
     @Test
+    void the_end_of_a_contract_does_not_slow_a_move_away_from_errors() {
+        bench.round();
+        bench.cdn(Specs.edge(A).endsOn(LocalDate.parse("2026-11-25")));
+        bench.says(A, Verdict.State.DEGRADED, 0.3);
+
+        bench.after(Duration.ofMinutes(12));
+
+        assertThat(bench.share(A)).isEqualTo(100);
+    }
+
+    @Test
     void users_leave_a_cdn_in_steps_on_the_day_before_its_contract_ends() {
         bench.cdn(Specs.edge(A).endsOn(LocalDate.parse("2026-11-27")));
         bench.after(Duration.ofHours(13));

@@ -1476,6 +1476,29 @@ class ExpectedSharesTest {
                 """)).containsOnlyKeys("a");
     }
 
+    @Test
+    void users_leave_a_standby_with_errors_although_returns_are_frozen() {
+        assertThat(lastShares("""
+                edge a weight=100
+                edge b
+                1m fail a 100% *
+                2m freeze f1 returns until 2h
+                3m fail a 0% *
+                25m fail b 12% *
+                end 45m
+                """)).containsOnlyKeys("a");
+    }
+
+    @Test
+    void an_origin_with_a_weight_takes_users_of_a_cdn_with_errors() {
+        assertThat(lastShares("""
+                edge a weight=50
+                origin o weight=50
+                1m fail a 15% *
+                end 25m
+                """)).containsEntry("o", 7_500);
+    }
+
     private static String alarms(String text) {
         return Judge.run(CaseText.read("region default 100%\n" + text)).alarms().toString();
     }
