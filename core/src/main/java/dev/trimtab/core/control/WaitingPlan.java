@@ -6,6 +6,7 @@ import dev.trimtab.core.plan.Move;
 import dev.trimtab.core.plan.Plan;
 import dev.trimtab.core.plan.Situation;
 import dev.trimtab.core.plan.TargetMemory;
+import dev.trimtab.core.plan.TargetStates;
 import dev.trimtab.core.port.PlanStore;
 import dev.trimtab.core.records.Generation;
 import dev.trimtab.core.records.Publication;
@@ -30,7 +31,7 @@ final class WaitingPlan {
 
     private WaitingPlan() {}
 
-    /** The state from which a step starts. While a plan waits, the caches that it would fill stay cold. */
+    /** The state from which a step starts. While a plan waits, its caches stay cold, and the pause after its step does not begin. */
     static NameState reviewed(NameState state, StepInput input) {
         PlanStore.Memory memory = state.memory();
         Optional<SyncStatus> newest = newestIfAllBehind(memory, input);
@@ -55,9 +56,10 @@ final class WaitingPlan {
         PlanStore.Memory earlier = state.withoutWaiting()
                 .filter(before -> before.generation().compareTo(newest.get().generation()) >= 0)
                 .filter(before -> before.publication().orElseThrow().plan().roundsTo(served))
-                .orElseGet(() -> estimatedWithout(waiting, served, since));
+                .orElseGet(() -> estimatedWithout(waiting, served, since, input));
         if (decidedAgain(accepted.plan(), state.with(earlier), input)) {
-            return state.with(waiting);
+            return state.with(
+                    waiting.with(accepted, TargetMemory.withStepsAt(waiting.targetStates(), since, input.now())));
         }
         Generation next = memory.generation().next(input.fence().orElseThrow());
         Publication restored =
@@ -71,13 +73,18 @@ final class WaitingPlan {
      *
      * @param since when the first of them was accepted
      */
-    private static PlanStore.Memory estimatedWithout(PlanStore.Memory waiting, Plan served, Instant since) {
+    private static PlanStore.Memory estimatedWithout(
+            PlanStore.Memory waiting, Plan served, Instant since, StepInput input) {
         Publication accepted = waiting.publication().orElseThrow();
+        TargetStates due = TargetMemory.withStepsAt(
+                waiting.targetStates(),
+                since,
+                since.minus(input.name().failback().stepEvery()));
         return new PlanStore.Memory(
                 Optional.of(new Publication(served, accepted.generation(), Move.REBALANCE, since)),
                 accepted.move() == Move.RETURN
-                        ? TargetMemory.stillReturning(waiting.targetStates(), accepted.plan(), served, accepted.at())
-                        : waiting.targetStates(),
+                        ? TargetMemory.stillReturning(due, accepted.plan(), served, accepted.at())
+                        : due,
                 waiting.changes().stream().filter(since::isAfter).toList());
     }
 

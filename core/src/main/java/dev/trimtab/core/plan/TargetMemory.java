@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -266,6 +267,23 @@ public final class TargetMemory {
             return waits && cache.at().plus(PAUSE_NOTED_EVERY).isBefore(now)
                     ? standing.with(new StateWithRelapses.Cache(cache.filled(), now))
                     : standing;
+        });
+        return new TargetStates(states);
+    }
+
+    /** Gives another time to the steps of returns and partial moves that were accepted at {@code since} or later. */
+    public static TargetStates withStepsAt(TargetStates known, Instant since, Instant at) {
+        Predicate<Instant> moves = stepped ->
+                !stepped.isBefore(since) && (at.isBefore(stepped) || at.isAfter(stepped.plus(PAUSE_NOTED_EVERY)));
+        TreeMap<TargetStates.Key, StateWithRelapses> states = new TreeMap<>(known.byRegionAndCdn());
+        states.replaceAll((key, standing) -> switch (standing.state()) {
+            case TargetState.Returning step
+            when moves.test(step.steppedAt()) ->
+                standing.with(new TargetState.Returning(step.capBp(), at, step.since()));
+            case TargetState.Eased step
+            when moves.test(step.steppedAt()) ->
+                standing.with(new TargetState.Eased(step.capBp(), at, step.holdDown(), step.cleanSince()));
+            default -> standing;
         });
         return new TargetStates(states);
     }

@@ -1499,6 +1499,20 @@ class ExpectedSharesTest {
                 """)).containsEntry("o", 7_500);
     }
 
+    @Test
+    void the_pause_after_a_step_begins_when_it_is_written() {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50
+                1m fail a 100% *
+                2m fail a 0% *
+                27m api dns1 fails
+                28m restart
+                33m api dns1 works
+                end 37m
+                """)).containsEntry("a", 1_100);
+    }
+
     private static String alarms(String text) {
         return Judge.run(CaseText.read("region default 100%\n" + text)).alarms().toString();
     }
