@@ -443,8 +443,7 @@ final class Departures {
         }
         List<List<CdnId>> to = ranked(
                 other -> alternative(from, other)
-                        && !(from.verdict().slowOnly()
-                                && SignalGate.errors(other).isPresent())
+                        && !heldBySignal(from, other)
                         && (from.ending()
                                 || TargetComparison.gains(from.verdict(), other.verdict())
                                 || TargetComparison.likelyGain(from.verdict(), other.verdict())),
@@ -452,6 +451,14 @@ final class Departures {
         int keepsBp =
                 Math.min(from.ending() ? endingBp(from) : Shares.WHOLE, failsPartly ? reducedBp(from) : Shares.WHOLE);
         return leave(from, from.heldBp() - keepsBp, to, Optional::empty);
+    }
+
+    /** Errors that a signal reports weigh more than latency, and more than a small fault of a standby, whose users all move at once. */
+    private static boolean heldBySignal(Target from, Target to) {
+        boolean smallFaultOfStandby =
+                from.weight() == 0 && !from.ending() && !TargetComparison.large(from.verdict(), to.verdict());
+        return (from.verdict().slowOnly() || smallFaultOfStandby)
+                && SignalGate.errors(to).isPresent();
     }
 
     /**

@@ -329,13 +329,11 @@ final class GoalMoves {
 
     /**
      * Whether users are on an origin or a standby although no target has failed, as after a drill. They leave whatever the signals
-     * say: the same signals may have stopped the drill. If the target has a limit, they may be there for that reason instead.
+     * say: the same signals may have stopped the drill. But without its demand, the target may have no room for them.
      */
     private boolean takesStranded(Target to) {
         RegionId region = to.region();
-        boolean afterOperator =
-                situation.changed().filter(last -> last.move() == Move.OPERATOR).isPresent();
-        return (afterOperator || !to.spec().limited())
+        return !SignalGate.limitUnknown(to)
                 && situation.probed(region).allMatch(target -> target.weight() == 0 || target.in())
                 && situation.targets(region).anyMatch(Target::standsIn);
     }

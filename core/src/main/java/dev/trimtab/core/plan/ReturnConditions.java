@@ -228,7 +228,7 @@ final class ReturnConditions {
     }
 
     /** Whether the CDN is slow, but no more requests fail than normal. */
-    boolean onlySlow() {
+    private boolean onlySlow() {
         return target.verdict().slowOnly() && !fails(CLEAN_ALPHA);
     }
 

@@ -39,6 +39,11 @@ final class SignalGate {
         return errors(target).or(() -> Stream.concat(own, ofOrigins).findFirst());
     }
 
+    /** Whether its limit in requests per second cannot be applied, because the signal of the demand has no value. */
+    static boolean limitUnknown(Target target) {
+        return target.spec().rates().declared() && reading(target, Measure.DEMAND) instanceof Reading.Unknown;
+    }
+
     private static Reading reading(Target target, Measure measure) {
         return target.situation().signals().of(target.cdn()).of(measure);
     }
@@ -49,7 +54,7 @@ final class SignalGate {
                 : Stream.empty();
     }
 
-    /** Says so if too many requests of users fail at the CDN. That also holds a move for latency. */
+    /** Says so if too many requests of users fail at the CDN. That also holds some partial moves. */
     static Optional<String> errors(Target target) {
         return target.situation()
                 .signals()

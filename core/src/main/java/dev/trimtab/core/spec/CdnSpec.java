@@ -184,11 +184,6 @@ public record CdnSpec(
         return maxShareBp < Shares.WHOLE ? (int) usable(maxShareBp) : maxShareBp;
     }
 
-    /** Whether it has any limit of capacity. */
-    public boolean limited() {
-        return usableShareBp() != Shares.WHOLE || rates.declared() || !regionCapsBp.isEmpty();
-    }
-
     /** The part of a declared capacity that may be used. */
     public double usable(double declared) {
         return Math.floor(declared * (Shares.WHOLE - headroomBp) / Shares.WHOLE);

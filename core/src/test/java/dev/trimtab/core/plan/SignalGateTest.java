@@ -142,21 +142,38 @@ class SignalGateTest {
     }
 
     @Test
-    void users_for_whom_a_cdn_had_no_room_wait_for_its_signals() {
+    void users_for_whom_a_cdn_had_no_room_stay_away_while_the_demand_is_unknown() {
         PlanBench bench = new PlanBench();
-        bench.cdn(Specs.edge(A).maxShareBp(6_000).signals(Measure.ERROR_RATIO));
+        bench.cdn(Specs.edge(A)
+                .rates(new CdnSpec.Rates(Optional.of(600L), new TreeMap<>(), Optional.empty()))
+                .signals(Measure.DEMAND));
         bench.cdn(Specs.edge(B).maxShareBp(3_000));
-        bench.cdn(Specs.origin(ORIGIN).maxShareBp(1_500));
-        bench.readings.put("a-errorRatio", AWAY);
+        bench.cdn(Specs.origin(ORIGIN).maxShareBp(3_000));
+        bench.readings.put("a-demand", new Reading.Known(1_000));
+        bench.after(Duration.ofMinutes(10));
+        assertThat(bench.share(A)).isBetween(5_700, 6_000);
+
+        bench.readings.put("a-demand", AWAY);
+        bench.after(LONG);
+
+        assertThat(bench.share(A)).isBetween(5_700, 6_000);
+    }
+
+    @Test
+    void a_few_errors_of_a_standby_send_no_users_to_a_cdn_whose_signal_reports_errors() {
+        PlanBench bench = new PlanBench();
+        bench.edge(B, 0);
+        bench.cdn(Specs.edge(A).signals(Measure.ERROR_RATIO));
+        bench.readings.put("a-errorRatio", new Reading.Known(0.5));
         bench.round();
+        bench.says(A, Verdict.State.UNHEALTHY, 1);
+        bench.after(Duration.ofMinutes(1));
 
-        bench.cdn(Specs.edge(A).maxShareBp(8_000).signals(Measure.ERROR_RATIO));
+        bench.says(A, Verdict.State.HEALTHY, 0);
+        bench.says(B, Verdict.State.DEGRADED, 0.1);
         bench.after(LONG);
-        assertThat(bench.share(ORIGIN)).isEqualTo(1_000);
 
-        bench.readings.put("a-errorRatio", new Reading.Known(0));
-        bench.after(LONG);
-        assertThat(bench.share(ORIGIN)).isZero();
+        assertThat(bench.share(B)).isEqualTo(Shares.WHOLE);
     }
 
     @Test

@@ -563,7 +563,7 @@ final class Blockers {
 
     /** Whether another target could take a few more of the users. */
     private boolean hasRoom(CdnId other, AnsweredShares answered) {
-        if (!round.spec().cdn(other).limited()) {
+        if (!FullCdns.limited(round.spec().cdn(other))) {
             return true;
         }
         TreeMap<CdnId, Integer> more = new TreeMap<>(answered.asking());

@@ -7,6 +7,7 @@ import dev.trimtab.core.name.Shares;
 import dev.trimtab.core.plan.CapacityLimits;
 import dev.trimtab.core.plan.Plan;
 import dev.trimtab.core.records.Publication;
+import dev.trimtab.core.spec.CdnSpec;
 import dev.trimtab.core.status.NameView;
 import dev.trimtab.core.status.RoundView;
 import dev.trimtab.core.verify.Verification;
@@ -31,8 +32,7 @@ final class FullCdns {
         round.names().values().stream()
                 .filter(name -> name.publication().isPresent()
                         && name.spec().targets().stream()
-                                .anyMatch(
-                                        target -> round.spec().cdn(target.cdn()).limited()))
+                                .anyMatch(target -> limited(round.spec().cdn(target.cdn()))))
                 // An operator who pins users to a CDN has decided that it can carry them.
                 .filter(name -> name.interventions().stream().noneMatch(Intervention.Pin.class::isInstance))
                 .forEach(name -> answered(name, impacts)
@@ -62,6 +62,13 @@ final class FullCdns {
 
     static CapacityLimits limits(RoundView round, NameView name) {
         return name.situation(round).with(Interventions.NONE).limits();
+    }
+
+    /** Most CDNs have no limit, and ten thousand names are checked often. */
+    static boolean limited(CdnSpec cdn) {
+        return cdn.usableShareBp() != Shares.WHOLE
+                || cdn.rates().declared()
+                || !cdn.regionCapsBp().isEmpty();
     }
 
     private static ProblemBuilder problem(
