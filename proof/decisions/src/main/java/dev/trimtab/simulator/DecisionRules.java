@@ -45,6 +45,8 @@ final class DecisionRules {
     private final Map<String, Plan> published = new HashMap<>();
     private final Map<SteeredName, Deque<Instant>> changes = new HashMap<>();
     private final Deque<Instant> memoryBreaks = new ArrayDeque<>();
+    /** The shares before the newest counted change of a name, as long as DNS has answered no others. */
+    private final Map<SteeredName, Plan> stillServed = new HashMap<>();
 
     DecisionRules(SimulatedWorld world, Consumer<String> broken) {
         this.world = world;
@@ -68,6 +70,7 @@ final class DecisionRules {
     }
 
     void remember(SimulatedController controller, RoundView round) {
+        stillServed.values().removeIf(plan -> !served(plan));
         round.names()
                 .forEach((id, name) ->
                         name.publication().ifPresent(now -> published.put(controller.id() + " " + id, now.plan())));
@@ -84,7 +87,10 @@ final class DecisionRules {
         perHour(name);
         Plan wanted = decision.wanted().orElseThrow();
         SteeredName id = name.spec().name();
-        Optional<Plan> before = Optional.ofNullable(published.get(controller.id() + " " + id))
+        // The last plan may have been withdrawn in the same round.
+        Optional<Plan> before = decision.current()
+                .filter(this::served)
+                .or(() -> Optional.ofNullable(published.get(controller.id() + " " + id)))
                 .or(() -> world.invariants().servedPlan(id));
         if (decision.move() != Move.OPERATOR) {
             quorumReported(controller, round.spec(), name, wanted, before);
@@ -92,6 +98,10 @@ final class DecisionRules {
         if (decision.move() == Move.ESCAPE) {
             before.ifPresent(old -> sourceFailed(round.spec(), name, old, wanted, inForce));
         }
+    }
+
+    private boolean served(Plan plan) {
+        return world.invariants().servedPlan(plan.name()).filter(plan::roundsTo).isPresent();
     }
 
     /**
@@ -139,7 +149,8 @@ final class DecisionRules {
     }
 
     /**
-     * The change budget, counted over all controllers by the true time. Failovers from a failing CDN are not limited.
+     * The change budget, counted over all controllers by the true time. Failovers from a failing CDN are not limited. A change
+     * that was withdrawn before it reached DNS does not count.
      */
     private void perHour(NameView name) {
         Set<CdnId> failing = name.decision().failingWithUsers();
@@ -149,6 +160,13 @@ final class DecisionRules {
         }
         Instant now = world.now();
         Deque<Instant> recent = changes.computeIfAbsent(name.spec().name(), id -> new ArrayDeque<>());
+        Plan unchanged = stillServed.remove(name.spec().name());
+        name.decision().current().ifPresent(from -> {
+            if (unchanged != null && unchanged.sameSharesAs(from)) {
+                recent.pollLast();
+            }
+            stillServed.put(from.name(), from);
+        });
         recent.addLast(now);
         while (!recent.isEmpty() && !recent.getFirst().isAfter(now.minus(HOUR))) {
             recent.removeFirst();
