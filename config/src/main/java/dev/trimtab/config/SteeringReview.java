@@ -47,7 +47,8 @@ final class SteeringReview {
         // If one provider cannot separate regions, all regions share one verdict.
         boolean separable =
                 providers.stream().allMatch(provider -> ProviderSchema.REGIONS.containsKey(provider.type()));
-        (separable ? regions : List.of(RegionId.DEFAULT)).forEach(region -> quorum(at, region, quorum));
+        List<RegionId> steered = separable ? regions : List.of(RegionId.DEFAULT);
+        steered.forEach(region -> quorum(at, region, quorum));
         if (targets.size() == 1) {
             problems.warning(
                     at.path() + ".targets",
@@ -60,6 +61,7 @@ final class SteeringReview {
             CdnSpec cdn = references.cdns().get(targets.get(i).cdn());
             if (cdn != null) {
                 target(items.get(i), cdn, targets.get(i), probes);
+                regionalLimits(items.get(i), cdn, steered);
             }
         }
         for (RegionId region : regions) {
@@ -91,6 +93,19 @@ final class SteeringReview {
                                     .collect(Collectors.joining(", "))
                             + "), so a CDN gets more users than its capacity allows; raise capacity.maxShare, or add a"
                             + " target");
+        }
+    }
+
+    private void regionalLimits(Cursor at, CdnSpec cdn, List<RegionId> steered) {
+        TreeSet<RegionId> ignored = new TreeSet<>(cdn.regionCapsBp().keySet());
+        ignored.addAll(cdn.rates().byRegion().keySet());
+        ignored.removeIf(region -> region.equals(RegionId.DEFAULT) || steered.contains(region));
+        if (!ignored.isEmpty()) {
+            problems.warning(
+                    at.path(),
+                    at.line(),
+                    "capacity.regions of " + cdn.id() + " has no effect for " + ignored
+                            + ", which this name does not steer separately; only maxShare and maxRps limit its users there");
         }
     }
 

@@ -262,7 +262,7 @@ final class SpecReaderTest {
                 .isEqualTo(new CdnSpec.Rates(
                         Optional.of(6_000L), new TreeMap<>(Map.of(new RegionId("eu"), 900L)), Optional.of(20_000L)));
         assertThat(beta.usable(6_000)).isEqualTo(4_500);
-        assertThat(good.warnings()).isEmpty();
+        assertThat(good.warnings().toString()).doesNotContain("demand");
 
         ConfigResult.Good unmeasured =
                 good(Example.small("capacity: { maxShare: 100% } }\nregions", "capacity: { maxRps: 6000 } }\nregions"));
@@ -296,6 +296,19 @@ final class SpecReaderTest {
         assertThat(name.type()).isEqualTo(NameSpec.RecordType.ADDRESS);
         assertThat(((Answer.Addresses) name.targets().getFirst().answer()).v4()).hasSize(1);
         assertThat(((Answer.Addresses) name.targets().getFirst().answer()).v6()).hasSize(1);
+    }
+
+    @Test
+    void a_limit_for_a_region_that_is_not_steered_is_a_warning() {
+        String yaml =
+                Example.small("beta, kind: edge, capacity: {", "beta, kind: edge, capacity: { regions: { eu: 10% },");
+        String steered = Example.changed(yaml, "automation: auto", "regions: [eu, default]");
+
+        assertThat(good(yaml).warnings())
+                .singleElement()
+                .asString()
+                .contains("names[0].targets[1]", "capacity.regions of beta has no effect for [eu]");
+        assertThat(good(steered).warnings().toString()).doesNotContain("capacity.regions");
     }
 
     @Test
