@@ -31,13 +31,14 @@ public record Case(Configuration configuration, List<Change> changes, List<CaseE
 
     /** The case as the engine gets it. */
     public Request request() {
-        List<String> texts = new ArrayList<>(List.of(ConfigurationText.of(configuration)));
+        boolean signals = events.stream().anyMatch(CaseEvent.Signal.class::isInstance);
+        List<String> texts = new ArrayList<>(List.of(ConfigurationText.of(configuration, signals)));
         List<CaseEvent> all = new ArrayList<>(events);
         Configuration present = configuration;
         for (Change change : changes) {
             present = change.apply(present);
             all.add(new CaseEvent.Configure(change.t(), texts.size()));
-            texts.add(ConfigurationText.of(present));
+            texts.add(ConfigurationText.of(present, signals));
         }
         all.sort(Comparator.comparingLong(CaseEvent::t));
         return new Request(texts, all, configuration.settings().interval(), end, seed);
@@ -53,6 +54,8 @@ public record Case(Configuration configuration, List<Change> changes, List<CaseE
 
         record Remove(long t, String cdn) implements Change {}
 
+        record Ending(long t, String cdn) implements Change {}
+
         record Automation(long t, String mode) implements Change {}
 
         /** The configuration after this change. */
@@ -61,6 +64,7 @@ public record Case(Configuration configuration, List<Change> changes, List<CaseE
                 case Weight change -> old.with(change.cdn(), cdn -> cdn.withWeight(change.weight()));
                 case Capacity change -> old.with(change.cdn(), cdn -> cdn.withCapacity(change.percent()));
                 case Remove change -> old.without(change.cdn());
+                case Ending change -> old.with(change.cdn(), Cdn::withEndOfContract);
                 case Automation change -> old.with(old.settings().with("automation", change.mode()));
             };
         }

@@ -8,6 +8,7 @@ import dev.trimtab.simulator.SeededRandom;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
 
 /** Makes a case from a seed: an installation as operators run it, up to an hour with faults and operators, and a calm end. */
@@ -65,8 +66,8 @@ public final class CaseGenerator {
         return new Configuration(
                 probed(settings(random, seed), seed),
                 regions,
-                withStandbys(cdns(random, regions), seed),
-                providers,
+                withRule(withStandbys(cdns(random, regions), seed), regional, seed),
+                rounding(providers, seed),
                 names);
     }
 
@@ -159,6 +160,29 @@ public final class CaseGenerator {
         return cdns;
     }
 
+    /** Sometimes a custom rule limits the share of a target. It allows the first plan, which limits must not change then. */
+    private static List<Cdn> withRule(List<Cdn> cdns, boolean weighted, long seed) {
+        SeededRandom rules = SeededRandom.of(seed, "rules");
+        Cdn chosen = rules.pick(cdns);
+        int weights = cdns.stream().mapToInt(cdn -> cdn.weight(Cdn.DEFAULT)).sum();
+        ToIntFunction<Cdn> share = cdn -> Math.ceilDiv(100 * cdn.weight(Cdn.DEFAULT), weights) + cdn.standby();
+        boolean plain =
+                cdns.stream().allMatch(cdn -> cdn.weights().size() == 1 && share.applyAsInt(cdn) <= cdn.capacity());
+        if (weighted && plain && chosen.kind() != Cdn.Kind.STATIC && rules.chance(0.25)) {
+            int limit = Math.min(100, share.applyAsInt(chosen) + rules.pick(List.of(5, 15, 30)));
+            cdns.set(cdns.indexOf(chosen), chosen.withRule(limit));
+        }
+        return cdns;
+    }
+
+    private static List<Provider> rounding(List<Provider> providers, long seed) {
+        boolean rounds = providers.stream().noneMatch(Provider::holdsOneAnswer)
+                && SeededRandom.of(seed, "rounding").chance(0.1);
+        return providers.stream()
+                .map(one -> rounds ? new Provider(one.name(), Provider.ROUNDING) : one)
+                .toList();
+    }
+
     // ---- what happens
 
     private Case generate() {
@@ -175,6 +199,8 @@ public final class CaseGenerator {
         narrowFaults();
         restarts();
         lateWrites();
+        signals();
+        endOfContract();
         long end = busy + configuration.settings().settles() + 600;
         if (configuration.settings().failback().equals("window")) {
             end = Math.max(end, 60L * configuration.settings().windowTo());
@@ -319,6 +345,33 @@ public final class CaseGenerator {
         }
     }
 
+    /** Users report errors that the probes miss, or the signal has no value. This lasts into the time of returns. */
+    private void signals() {
+        SeededRandom signals = SeededRandom.of(seed, "signals");
+        if (!signals.chance(0.12)) {
+            return;
+        }
+        for (String edge : edges()) {
+            if (signals.chance(0.6)) {
+                int from = signals.between(0, busy - SHORTEST);
+                events.add(new CaseEvent.Signal(from, edge, signals.chance(0.6) ? 0.1 : null));
+                events.add(new CaseEvent.Signal(signals.between(from + SHORTEST, busy + 400), edge, 0.0));
+            }
+        }
+    }
+
+    private void endOfContract() {
+        SeededRandom contracts = SeededRandom.of(seed, "contracts");
+        change(contracts.chance(0.08), new Change.Ending(contracts.between(0, busy), contracts.pick(edges())));
+    }
+
+    private List<String> edges() {
+        return configuration.cdns().stream()
+                .filter(cdn -> cdn.kind() == Cdn.Kind.EDGE)
+                .map(Cdn::name)
+                .toList();
+    }
+
     private void failOnly(String requests, double ratio) {
         int from = random.between(0, busy / 2);
         int until = random.between(from + SHORTEST, busy);
@@ -335,10 +388,7 @@ public final class CaseGenerator {
     }
 
     private void pin(int t, int until) {
-        List<String> edges = configuration.cdns().stream()
-                .filter(cdn -> cdn.kind() == Cdn.Kind.EDGE)
-                .map(Cdn::name)
-                .toList();
+        List<String> edges = edges();
         TreeMap<String, Integer> shares = new TreeMap<>();
         int first = random.pick(List.of(2_000, 5_000, 7_000, 9_000, 10_000));
         shares.put(edges.get(0), first);

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 public final class CaseReducer {
     /** A word that a line can do without. */
     private static final Pattern OPTIONAL =
-            Pattern.compile(" (?:capacity=\\S+|warm=\\S+ cold=\\S+|gate|[a-z]+[A-Z]?\\w*=\\w+)");
+            Pattern.compile(" (?:capacity=\\S+|warm=\\S+ cold=\\S+|gate|[a-z]+[A-Z]?\\w*=\\w+%?)");
 
     private static final Pattern TIME = Pattern.compile("(?<=^|until |end )(?=\\d)((?:\\d+h)?(?:\\d+m)?(?:\\d+s)?)");
 

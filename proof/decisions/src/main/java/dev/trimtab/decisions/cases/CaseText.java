@@ -31,11 +31,13 @@ import java.util.stream.Collectors;
  * }</pre>
  *
  * <p>{@code settings default networks=5 probes=2} changes {@link Settings}. {@code only=page2} at the end of a fault limits it to
- * one probe, and {@code only=network} to the first network of a region.
+ * one probe, and {@code only=network} to the first network of a region. {@code atMost=80%} at a CDN adds a custom safety rule for
+ * its share. {@code signal a 10%} and {@code signal a unknown} set the errors that users report, and {@code ending a} ends a contract.
  */
 public final class CaseText {
     private static final Pattern TIME = Pattern.compile("(?:(\\d+)h)?(?:(\\d+)m)?(?:(\\d+)s)?");
     private static final String EVERYWHERE = "*";
+    private static final String UNKNOWN = "unknown";
 
     private Settings settings = Settings.DEFAULT;
     private final List<Region> regions = new ArrayList<>();
@@ -107,6 +109,7 @@ public final class CaseText {
                 case "warm" -> cdn.withCache(percent(pair[1]), cdn.cold());
                 case "cold" -> cdn.withCache(cdn.warm(), percent(pair[1]));
                 case "standby" -> cdn.withStandby(percent(pair[1]));
+                case "atMost" -> cdn.withRule(percent(pair[1]));
                 case "gate" -> cdn.withGate(true);
                 default -> throw new IllegalArgumentException("unknown word " + word);
             };
@@ -120,6 +123,7 @@ public final class CaseText {
             case "weight" -> changes.add(new Change.Weight(t, word.apply(1), Integer.parseInt(word.apply(2))));
             case "capacity" -> changes.add(new Change.Capacity(t, word.apply(1), percent(word.apply(2))));
             case "remove" -> changes.add(new Change.Remove(t, word.apply(1)));
+            case "ending" -> changes.add(new Change.Ending(t, word.apply(1)));
             case "automation" -> changes.add(new Change.Automation(t, word.apply(1)));
             case "fail" ->
                 events.add(new CaseEvent.Fail(
@@ -133,6 +137,9 @@ public final class CaseText {
             case "silent" -> events.add(new CaseEvent.Silence(t, places(word.apply(1)), true));
             case "heard" -> events.add(new CaseEvent.Silence(t, places(word.apply(1)), false));
             case "demand" -> events.add(new CaseEvent.Demand(t, percent(word.apply(1)) / 100.0));
+            case "signal" ->
+                events.add(new CaseEvent.Signal(
+                        t, word.apply(1), word.apply(2).equals(UNKNOWN) ? null : percent(word.apply(2)) / 100.0));
             case "api" ->
                 events.add(
                         new CaseEvent.Provider(t, word.apply(1), word.apply(2).equals("fails")));
@@ -243,6 +250,9 @@ public final class CaseText {
         if (cdn.standby() > 0) {
             line.append(" standby=").append(cdn.standby()).append('%');
         }
+        if (cdn.atMost() < 100) {
+            line.append(" atMost=").append(cdn.atMost()).append('%');
+        }
         return line.append(cdn.gated() ? " gate" : "").toString();
     }
 
@@ -257,6 +267,7 @@ public final class CaseText {
             case Change.Weight weight -> "weight " + weight.cdn() + " " + weight.weight();
             case Change.Capacity capacity -> "capacity " + capacity.cdn() + " " + capacity.percent() + "%";
             case Change.Remove remove -> "remove " + remove.cdn();
+            case Change.Ending ending -> "ending " + ending.cdn();
             case Change.Automation automation -> "automation " + automation.mode();
         };
     }
@@ -270,6 +281,8 @@ public final class CaseText {
                 "slow " + slow.target() + " " + percent(slow.times()) + " " + places(slow.regions());
             case CaseEvent.Silence silence -> (silence.on() ? "silent " : "heard ") + places(silence.vantages());
             case CaseEvent.Demand demand -> "demand " + percent(demand.times());
+            case CaseEvent.Signal signal ->
+                "signal " + signal.target() + " " + (signal.errors() == null ? UNKNOWN : percent(signal.errors()));
             case CaseEvent.Provider api -> "api " + api.target() + (api.fails() ? " fails" : " works");
             case CaseEvent.Gate gate -> "gates " + (gate.refuses() ? "refuse" : "accept");
             case CaseEvent.Configure change -> "configure " + change.number();

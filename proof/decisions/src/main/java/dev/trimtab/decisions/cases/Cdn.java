@@ -14,6 +14,8 @@ import java.util.TreeMap;
  * @param cold hit ratio after a time without users
  * @param gated for an origin: whether a gate must open before users can reach it
  * @param standby the share that keeps it warm; it ends when the CDN gets a weight
+ * @param atMost the largest share of a region that a custom safety rule allows; 100 without a rule
+ * @param ending whether its contract ends on the next day
  */
 public record Cdn(
         String name,
@@ -23,7 +25,9 @@ public record Cdn(
         int warm,
         int cold,
         boolean gated,
-        int standby) {
+        int standby,
+        int atMost,
+        boolean ending) {
     /** The order in which they take users over. */
     public enum Kind {
         EDGE,
@@ -39,7 +43,7 @@ public record Cdn(
     public static final String DEFAULT = "default";
 
     public static Cdn of(String name, Kind kind, int weight) {
-        return new Cdn(name, kind, new TreeMap<>(Map.of(DEFAULT, weight)), 100, 0, 0, false, 0);
+        return new Cdn(name, kind, new TreeMap<>(Map.of(DEFAULT, weight)), 100, 0, 0, false, 0, 100, false);
     }
 
     public int weight(String region) {
@@ -55,7 +59,7 @@ public record Cdn(
     }
 
     public Cdn withWeights(SortedMap<String, Integer> next) {
-        return new Cdn(name, kind, next, capacity, warm, cold, gated, 0);
+        return new Cdn(name, kind, next, capacity, warm, cold, gated, 0, atMost, ending);
     }
 
     public Cdn withWeight(int weight) {
@@ -63,18 +67,26 @@ public record Cdn(
     }
 
     public Cdn withCapacity(int percent) {
-        return new Cdn(name, kind, weights, percent, warm, cold, gated, standby);
+        return new Cdn(name, kind, weights, percent, warm, cold, gated, standby, atMost, ending);
     }
 
     public Cdn withCache(int whenWarm, int whenCold) {
-        return new Cdn(name, kind, weights, capacity, whenWarm, whenCold, gated, standby);
+        return new Cdn(name, kind, weights, capacity, whenWarm, whenCold, gated, standby, atMost, ending);
     }
 
     public Cdn withGate(boolean gate) {
-        return new Cdn(name, kind, weights, capacity, warm, cold, gate, standby);
+        return new Cdn(name, kind, weights, capacity, warm, cold, gate, standby, atMost, ending);
     }
 
     public Cdn withStandby(int percent) {
-        return new Cdn(name, kind, weights, capacity, warm, cold, gated, percent);
+        return new Cdn(name, kind, weights, capacity, warm, cold, gated, percent, atMost, ending);
+    }
+
+    public Cdn withRule(int percent) {
+        return new Cdn(name, kind, weights, capacity, warm, cold, gated, standby, percent, ending);
+    }
+
+    public Cdn withEndOfContract() {
+        return new Cdn(name, kind, weights, capacity, warm, cold, gated, standby, atMost, true);
     }
 }

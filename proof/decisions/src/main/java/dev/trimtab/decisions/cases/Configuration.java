@@ -25,6 +25,9 @@ public record Configuration(
         /** Holds an answer with a weight for each CDN and region. */
         public static final String WEIGHTED = "powerdns";
 
+        /** The same with weights up to 255, so that shares are rounded. */
+        public static final String ROUNDING = "route53";
+
         /** Gives all users of a name the same answer. */
         public static final String ONE_ANSWER = "rfc2136";
 

@@ -12,9 +12,12 @@ final class ConfigurationText {
     /** The time of day at second 0. */
     private static final LocalTime START = LocalTime.of(10, 0);
 
+    private static final String NEXT_DAY = "2026-11-25";
+
     private ConfigurationText() {}
 
-    static String of(Configuration configuration) {
+    /** @param signals whether each edge has a signal of its own name for its errors */
+    static String of(Configuration configuration, boolean signals) {
         List<String> lines = new ArrayList<>(List.of(
                 "apiVersion: trimtab.dev/v1",
                 "kind: Config",
@@ -24,7 +27,15 @@ final class ConfigurationText {
         lines.add("regions:");
         configuration.regions().forEach(region -> lines.add(region(region)));
         lines.add("cdns:");
-        configuration.cdns().forEach(cdn -> lines.add(cdn(cdn)));
+        List<Cdn> measured = configuration.cdns().stream()
+                .filter(cdn -> signals && cdn.kind() == Cdn.Kind.EDGE)
+                .toList();
+        configuration.cdns().forEach(cdn -> lines.add(cdn(cdn, measured.contains(cdn))));
+        lines.add("signals:");
+        measured.forEach(cdn ->
+                lines.add("  " + cdn.name() + ": { prometheus: \"https://metrics.example.net\", query: errors }"));
+        lines.add("safetyRules:");
+        configuration.cdns().stream().filter(cdn -> cdn.atMost() < 100).forEach(cdn -> lines.add(rule(cdn)));
         lines.add("vantages:");
         vantages(configuration, lines);
         lines.add("probes:");
@@ -39,9 +50,11 @@ final class ConfigurationText {
     }
 
     private static String provider(Configuration.Provider provider) {
-        String access = provider.holdsOneAnswer()
-                ? "server: ns.example.net, keyName: key.example.net"
-                : "url: \"http://" + provider.name() + ".example.net:8081\"";
+        String access = switch (provider.type()) {
+            case Configuration.Provider.ONE_ANSWER -> "server: ns.example.net, keyName: key.example.net";
+            case Configuration.Provider.ROUNDING -> "zoneId: Z0123456789ABC";
+            default -> "url: \"http://" + provider.name() + ".example.net:8081\"";
+        };
         return "  - { name: " + provider.name() + ", type: " + provider.type() + ", zone: steer.example.com, " + access
                 + ", credential: key }";
     }
@@ -53,12 +66,20 @@ final class ConfigurationText {
         return "  " + region.name() + ": { " + countries + "users: " + region.users() + "% }";
     }
 
-    private static String cdn(Cdn cdn) {
+    private static String rule(Cdn cdn) {
+        String fact = cdn.kind() == Cdn.Kind.ORIGIN ? "origin.share" : "share.of, of: " + cdn.name();
+        return "  - { id: limit-" + cdn.name() + ", fact: " + fact + ", atMost: " + cdn.atMost() + "% }";
+    }
+
+    private static String cdn(Cdn cdn, boolean measured) {
         String capacity = cdn.limited() ? ", capacity: { maxShare: " + cdn.capacity() + "% }" : "";
         String cache = cdn.cached() ? ", cache: { warm: " + cdn.warm() + "%, cold: " + cdn.cold() + "% }" : "";
         String gate = cdn.gated() ? ", bypass: { gate: \"https://gate.example.net/\" }" : "";
         String standby = cdn.standby() > 0 ? ", standby: true, warm: " + cdn.standby() + "%" : "";
-        return "  - { name: " + cdn.name() + ", kind: " + cdn.kind().word() + capacity + cache + gate + standby + " }";
+        String signal = measured ? ", signals: { errorRatio: " + cdn.name() + " }" : "";
+        String ending = cdn.ending() ? ", endsOn: " + NEXT_DAY : "";
+        return "  - { name: " + cdn.name() + ", kind: " + cdn.kind().word() + capacity + cache + gate + standby + signal
+                + ending + " }";
     }
 
     private static void vantages(Configuration configuration, List<String> lines) {

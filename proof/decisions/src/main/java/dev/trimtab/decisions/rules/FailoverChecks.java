@@ -230,7 +230,9 @@ final class FailoverChecks implements Check {
                 && now.settings().windowOpen(now.t())
                 && now.share(region, cdn) >= VISIBLE_BP
                 && now.load(cdn, now.split()) > 1.05 * now.limit(cdn)
-                && now.mayRebalance(region);
+                && now.mayRebalance(region)
+                // After a gap in the reports, the other CDN must prove itself again.
+                && now.quorum(region, NEXT_PORTION);
         Optional<String> free =
                 full ? destination(now, region, cdn, other -> now.works(region, other, PROVEN)) : Optional.empty();
         boolean leaving = now.gained(region, cdn) < 0;

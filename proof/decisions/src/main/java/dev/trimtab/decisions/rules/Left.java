@@ -27,6 +27,11 @@ final class Left {
 
     /** Whether users had to leave another CDN at this moment, so that they could not wait for a return. */
     static boolean forced(Situation now, String region, long seconds) {
+        return urgent(now, region, seconds) || now.losers(region).stream().anyMatch(now::ending);
+    }
+
+    /** The same without the end of a contract, which leaves a day. */
+    static boolean urgent(Situation now, String region, long seconds) {
         return now.pinned(region)
                 || now.losers(region).stream()
                         .anyMatch(cdn -> !now.works(region, cdn, seconds)

@@ -4,6 +4,7 @@ import static dev.trimtab.decisions.rules.Check.at;
 import static dev.trimtab.decisions.rules.Check.percent;
 
 import dev.trimtab.decisions.cases.Cdn;
+import dev.trimtab.decisions.cases.Settings;
 import dev.trimtab.decisions.run.CaseEvent;
 import java.util.HashSet;
 import java.util.List;
@@ -20,6 +21,9 @@ final class OperatorChecks implements Check {
 
     private static final int DRAINED_WITHIN = 150;
 
+    /** After so many seconds without a fault, a CDN has completed any short hold-down. */
+    private static final int PROVEN = 600;
+
     private final Timer timer = new Timer();
     private final Left left = new Left();
     private final Set<String> touched = new HashSet<>();
@@ -27,6 +31,8 @@ final class OperatorChecks implements Check {
     @Override
     public void check(Situation now, String region, Findings findings) {
         drained(now, region, findings);
+        ending(now, region, findings);
+        customRule(now, region, findings);
         lastEdge(now, region, findings);
         untouched(now, region, findings);
         toward(now, region, findings);
@@ -63,6 +69,40 @@ final class OperatorChecks implements Check {
                 String seen = (removed ? "removed " : "drained ") + cdn + " keeps " + percent(now.share(region, cdn))
                         + " although " + working.orElseThrow() + " works and has room";
                 findings.add(Rule.DRAINED, at(now, region, seen));
+            }
+        }
+    }
+
+    private void ending(Situation now, String region, Findings findings) {
+        for (String cdn : now.all(Cdn.Kind.EDGE)) {
+            // With the default budget, steps may wait for up to an hour.
+            boolean due = now.ending(cdn)
+                    && now.share(region, cdn) >= 100
+                    && !now.changed(region)
+                    && now.mayFailOver(region)
+                    && now.settings().changesPerHour() > Settings.DEFAULT.changesPerHour();
+            Optional<String> working = FailoverChecks.destination(
+                    now,
+                    region,
+                    cdn,
+                    other -> due && !now.ending(other) && !now.badSignal(other, 0) && now.works(region, other, PROVEN));
+            if (timer.exceeds(List.of(Rule.ENDING, region, cdn), working.isPresent(), now.t(), PROVEN)) {
+                String seen = "ending " + cdn + " keeps " + percent(now.share(region, cdn)) + " although "
+                        + working.orElseThrow() + " works and has room";
+                findings.add(Rule.ENDING, at(now, region, seen));
+            }
+        }
+    }
+
+    private static void customRule(Situation now, String region, Findings findings) {
+        // Users of a removed CDN go with the next write.
+        boolean removed = now.losers(region).stream()
+                .anyMatch(cdn -> now.configuration().cdn(cdn).isEmpty());
+        for (String cdn : now.shares(region).keySet()) {
+            if (!removed
+                    && now.gained(region, cdn) > now.roundingBp()
+                    && now.share(region, cdn) > now.allowedBp(cdn) + now.roundingBp()) {
+                findings.add(Rule.CUSTOM_RULE, at(now, region, cdn + " gets " + percent(now.share(region, cdn))));
             }
         }
     }

@@ -33,8 +33,21 @@ final class ReturnChecks implements Check {
         if (!returning.isEmpty() && !Left.forced(now, region, 60) && !Left.madeRoom(now, region) && now.writable()) {
             begins(now, region, returning.getFirst(), findings);
         }
+        signals(now, region, findings);
         if (!now.configuration().holdsOneAnswer()) {
             now.all(Cdn.Kind.EDGE).forEach(cdn -> steps(now, region, cdn, findings));
+        }
+    }
+
+    private static void signals(Situation now, String region, Findings findings) {
+        for (String cdn : now.shares(region).keySet()) {
+            if (now.gained(region, cdn) >= 100
+                    && now.usersReportErrors(cdn, 3)
+                    && !Left.urgent(now, region, CONSEQUENCES)
+                    && !Left.full(now, region)
+                    && !Left.madeRoom(now, region)) {
+                findings.add(Rule.SIGNAL, at(now, region, cdn + " gets " + percent(now.gained(region, cdn)) + " more"));
+            }
         }
     }
 

@@ -30,6 +30,8 @@ public enum Rule {
     // Operators
     DRAINED("A drained or removed CDN has no users when another one works and has room."),
     LAST_EDGE("A drain that leaves a region without a working edge is refused."),
+    ENDING("Users leave a CDN whose contract ends when another one works and has room."),
+    CUSTOM_RULE("No change gives a CDN a larger share than a custom rule allows."),
     FROZEN("A freeze holds everything that it names."),
     OBSERVED("Nothing is written automatically for a name in mode observe, or without approval in mode recommend."),
     QUORUM("Nothing is written automatically for a region without a quorum of networks."),
@@ -40,6 +42,7 @@ public enum Rule {
     RETURNS("After a calm time, the configured shares are back."),
     STEPS("Users return to a CDN in small steps."),
     HOLD_DOWN("Users return to a CDN only after it has worked for the hold-down."),
+    SIGNAL("A CDN whose users report errors gets only users who must leave another one."),
     APPROVAL("With manual failback, no return begins without an approval."),
     WINDOW("With a window for returns, they happen only inside it."),
     SWINGS("Shares do not go back and forth after the last event."),

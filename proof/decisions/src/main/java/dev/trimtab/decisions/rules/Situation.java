@@ -59,6 +59,7 @@ final class Situation {
     /** For how many seconds a region that is silent now had a quorum before. */
     private final Map<String, Long> reportedFor = new HashMap<>();
 
+    private final Map<String, CaseEvent.Signal> signals = new HashMap<>();
     private final Set<String> failingProviders = new HashSet<>();
     private Configuration configuration;
     private SortedMap<String, SortedMap<String, Integer>> shares = new TreeMap<>();
@@ -176,6 +177,7 @@ final class Situation {
                 demand = next.times();
                 demandChanged = true;
             }
+            case CaseEvent.Signal signal -> signals.put(signal.target(), signal);
             case CaseEvent.Provider api -> {
                 if (api.fails()) {
                     failingProviders.add(api.target());
@@ -292,6 +294,11 @@ final class Situation {
     }
 
     // ---- answers
+
+    /** By how much the provider may change a share. */
+    int roundingBp() {
+        return configuration.providers().getFirst().type().equals(Configuration.Provider.ROUNDING) ? 40 : 0;
+    }
 
     Collection<String> regions() {
         return shares.keySet();
@@ -418,9 +425,31 @@ final class Situation {
     boolean allWorks() {
         return health.values().stream().allMatch(now -> now.failing() == 0 && now.slow() == 1)
                 && silent.isEmpty()
+                && signals.keySet().stream().noneMatch(cdn -> badSignal(cdn, 0))
                 && failingProviders.isEmpty()
                 && gatesAccept(0)
                 && demand == 1;
+    }
+
+    /** Whether the signal of an edge has reported errors, or had no value, for this many seconds. */
+    boolean badSignal(String cdn, long seconds) {
+        CaseEvent.Signal last = signals.get(cdn);
+        return last != null && (last.errors() == null || last.errors() > 0) && t - last.t() >= seconds;
+    }
+
+    /** Whether the signal of an edge has reported errors for this many seconds. */
+    boolean usersReportErrors(String cdn, long seconds) {
+        CaseEvent.Signal last = signals.get(cdn);
+        return last != null && last.errors() != null && badSignal(cdn, seconds);
+    }
+
+    boolean ending(String cdn) {
+        return configuration.cdn(cdn).filter(Cdn::ending).isPresent();
+    }
+
+    /** The largest share of a region that the custom rules allow a CDN. */
+    int allowedBp(String cdn) {
+        return 100 * configuration.cdn(cdn).map(Cdn::atMost).orElse(100);
     }
 
     boolean gated(String cdn) {
@@ -625,8 +654,9 @@ final class Situation {
         split.merge(cdn, bp, Integer::sum);
         split.merge(from, -bp, Integer::sum);
         moved.put(region, split);
-        return configuration.cdns().stream()
-                .filter(one -> one.name().equals(cdn) || one.kind() == Cdn.Kind.ORIGIN)
-                .allMatch(one -> load(one.name(), moved) <= 0.94 * limit(one.name()));
+        return share(region, cdn) + bp <= allowedBp(cdn)
+                && configuration.cdns().stream()
+                        .filter(one -> one.name().equals(cdn) || one.kind() == Cdn.Kind.ORIGIN)
+                        .allMatch(one -> load(one.name(), moved) <= 0.94 * limit(one.name()));
     }
 }

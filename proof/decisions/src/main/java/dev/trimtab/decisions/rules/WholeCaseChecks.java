@@ -108,15 +108,12 @@ final class WholeCaseChecks {
     /** The configured shares of a region; empty when no CDN has a weight there. */
     private static SortedMap<String, Integer> configured(Situation last, String region) {
         TreeMap<String, Integer> shares = new TreeMap<>();
-        int sum = last.configuration().cdns().stream()
-                .mapToInt(cdn -> cdn.weight(region))
-                .sum();
-        float byWeight = 10_000f
-                - 100
-                        * last.configuration().cdns().stream()
-                                .mapToInt(Cdn::standby)
-                                .sum();
-        for (Cdn cdn : last.configuration().cdns()) {
+        List<Cdn> cdns = last.configuration().cdns().stream()
+                .filter(cdn -> !cdn.ending())
+                .toList();
+        int sum = cdns.stream().mapToInt(cdn -> cdn.weight(region)).sum();
+        float byWeight = 10_000f - 100 * cdns.stream().mapToInt(Cdn::standby).sum();
+        for (Cdn cdn : cdns) {
             if (cdn.weight(region) > 0) {
                 shares.put(cdn.name(), Math.round(byWeight * cdn.weight(region) / sum));
             } else if (cdn.standby() > 0 && sum > 0) {
@@ -135,6 +132,8 @@ final class WholeCaseChecks {
         TreeMap<String, SortedMap<String, Integer>> wanted = new TreeMap<>();
         last.regions().forEach(one -> wanted.put(one, configured(last, one)));
         boolean possible = wanted.values().stream().noneMatch(Map::isEmpty)
+                && configured(last, region).entrySet().stream()
+                        .allMatch(share -> share.getValue() <= last.allowedBp(share.getKey()))
                 && last.configuration().cdns().stream()
                         .allMatch(cdn -> last.load(cdn.name(), wanted) <= 0.95 * last.limit(cdn.name()))
                 && (!settings.failback().equals("manual") || approvals > 2)
@@ -144,8 +143,9 @@ final class WholeCaseChecks {
         SortedMap<String, Integer> expected = wanted.getOrDefault(region, new TreeMap<>());
         TreeSet<String> cdns = new TreeSet<>(ends.keySet());
         cdns.addAll(expected.keySet());
-        boolean differs =
-                cdns.stream().anyMatch(cdn -> Math.abs(ends.getOrDefault(cdn, 0) - expected.getOrDefault(cdn, 0)) > 5);
+        boolean differs = cdns.stream()
+                .anyMatch(cdn ->
+                        Math.abs(ends.getOrDefault(cdn, 0) - expected.getOrDefault(cdn, 0)) > 5 + last.roundingBp());
         if (possible && differs) {
             findings.add(Rule.RETURNS, region + " ends with " + ends + ", configured are " + expected);
         }

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
     @JsonSubTypes.Type(value = CaseEvent.Slow.class, name = "slow"),
     @JsonSubTypes.Type(value = CaseEvent.Silence.class, name = "silence"),
     @JsonSubTypes.Type(value = CaseEvent.Demand.class, name = "demand"),
+    @JsonSubTypes.Type(value = CaseEvent.Signal.class, name = "signal"),
     @JsonSubTypes.Type(value = CaseEvent.Provider.class, name = "provider"),
     @JsonSubTypes.Type(value = CaseEvent.Gate.class, name = "gate"),
     @JsonSubTypes.Type(value = CaseEvent.Configure.class, name = "configure"),
@@ -81,6 +82,13 @@ public sealed interface CaseEvent {
 
     /** The load signal reports this many times the usual demand. */
     record Demand(long t, double times) implements CaseEvent {}
+
+    /**
+     * The signal for the errors of an edge changes. The probes do not see these errors.
+     *
+     * @param errors from 0 to 1; null when the signal has no value
+     */
+    record Signal(long t, String target, @Nullable Double errors) implements CaseEvent {}
 
     /** The API of a DNS provider fails, or works again. */
     record Provider(long t, String target, boolean fails) implements CaseEvent {}

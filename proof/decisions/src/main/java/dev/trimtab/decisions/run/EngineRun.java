@@ -13,6 +13,7 @@ import dev.trimtab.core.name.Shares;
 import dev.trimtab.core.name.SteeredName;
 import dev.trimtab.core.observe.LoadSignals;
 import dev.trimtab.core.observe.ProbeResult;
+import dev.trimtab.core.observe.Reading;
 import dev.trimtab.core.plan.Move;
 import dev.trimtab.core.port.BypassGate;
 import dev.trimtab.core.safety.Decision;
@@ -58,9 +59,11 @@ public final class EngineRun {
     private final SteeredName name;
     private final SimWorld world;
     private final Set<String> openGates = new HashSet<>();
+    private final Map<String, Reading> errors = new HashMap<>();
     private final Agents agents;
     private SimController controller;
     private boolean gatesRefuse;
+    private double demandTimes = 1;
     private Spec spec;
     private long second = -SETTLING;
 
@@ -153,8 +156,16 @@ public final class EngineRun {
             case CaseEvent.Slow fault -> agents.slow(fault, spec);
             case CaseEvent.Silence silence -> agents.silence(silence.vantages(), silence.on());
             case CaseEvent.Demand demand -> {
-                LoadSignals signals = new LoadSignals(demand.times(), new TreeMap<>());
-                world.signals(() -> signals);
+                demandTimes = demand.times();
+                sendSignals();
+            }
+            case CaseEvent.Signal signal -> {
+                errors.put(
+                        signal.target(),
+                        signal.errors() == null
+                                ? new Reading.Unknown("no answer")
+                                : new Reading.Known(signal.errors()));
+                sendSignals();
             }
             case CaseEvent.Provider provider ->
                 world.zones().stream()
@@ -194,6 +205,14 @@ public final class EngineRun {
                 record(controller.compete(now()));
             }
         }
+    }
+
+    private void sendSignals() {
+        LoadSignals read = LoadSignals.from(
+                spec.cdns().values(), signal -> errors.getOrDefault(signal.name(), new Reading.Known(0)));
+        LoadSignals signals =
+                new LoadSignals(demandTimes, read.hitRatio(), read.originRps(), read.totalRps(), read.readings());
+        world.signals(() -> signals);
     }
 
     private Optional<NameView> seen() {

@@ -58,6 +58,15 @@ class RulesTest {
                         Rule.WORSE,
                         TWO_EDGES + "edge c\n1m fail b 35% *\n10m fail a 100% *\nend 11m",
                         "-5m default a=50 b=50, 10m10s default b=100"),
+                arguments(Rule.ENDING, TWO_EDGES + "1m ending a\nend 12m", "-5m default a=50 b=50"),
+                arguments(
+                        Rule.CUSTOM_RULE,
+                        TWO_EDGES + "edge c atMost=20%\n1m fail a 100% *\nend 2m",
+                        "-5m default a=50 b=50, 1m10s default b=50 c=50"),
+                arguments(
+                        Rule.SIGNAL,
+                        TWO_EDGES + "10s signal b 10%\n1m weight b 75\nend 2m",
+                        "-5m default a=50 b=50, 1m default a=40 b=60"),
                 arguments(Rule.MANY_ERRORS, TWO_EDGES + "1m fail b 35% *\nend 30m", "-5m default a=50 b=50"),
                 arguments(
                         Rule.OVERLOAD,
