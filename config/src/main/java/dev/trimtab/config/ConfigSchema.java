@@ -122,7 +122,7 @@ final class ConfigSchema {
                             "reservedForFailovers",
                             new Whole(0, 100_000),
                             "6",
-                            "how many of these changes are reserved for failovers and operators")
+                            "how many of these changes are reserved for failovers and operators; overloads may use half")
                     .formerly("reservedForEscapes"));
 
     private static final List<KeyShape> PER_NAME = List.of(
@@ -230,7 +230,7 @@ final class ConfigSchema {
                     "endsOn",
                     TextFormats.DATE,
                     "",
-                    "last day of its contract; traffic leaves it in steps on the day before"),
+                    "last day of its contract; traffic leaves it in steps from the day before; on that day only for healthy CDNs"),
             optional(
                     "knownGaps",
                     new ListOf(TextFormats.ANY, 0, LIST_MAX),

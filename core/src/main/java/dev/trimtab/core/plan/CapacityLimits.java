@@ -203,6 +203,13 @@ public final class CapacityLimits {
         return more;
     }
 
+    /** With a limit for the share of one target. */
+    CapacityLimits and(Target target, String what, int limitBp) {
+        CapacityLimits more = new CapacityLimits(this, tolerated);
+        more.limits.add(regional(target.spec(), target.region(), what, 1, limitBp));
+        return more;
+    }
+
     private void add(SafetyRuleSpec rule) {
         String what = "rule " + rule.id() + " on the share";
         if (rule.fact() == Fact.ORIGIN_PROJECTED_SHARE) {
@@ -349,6 +356,13 @@ public final class CapacityLimits {
     /** Whether a change raises the load of no origin above a limit. */
     public boolean allowAtOrigins(Plan from, Plan to) {
         return ofOrigins().stream().allMatch(limit -> limit.allows(to) || limit.load(to) <= limit.load(from));
+    }
+
+    /** Whether a change takes load from an edge that is above a limit. */
+    public boolean easesOverload(Plan from, Plan to) {
+        return limits.stream()
+                .anyMatch(limit ->
+                        !limit.origin() && !limit.allows(from) && limit.load(to) < limit.load(from) - ROUNDING_BP);
     }
 
     /** Whether the CDNs can serve these shares once their caches are warm. */

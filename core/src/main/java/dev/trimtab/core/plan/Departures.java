@@ -302,10 +302,8 @@ final class Departures {
     /** Whether it has not failed for five minutes if users left it after a fault. */
     private boolean worksAgain(Target target) {
         return !target.standing().afterFault()
-                || !(target.state() instanceof TargetState.Out out)
-                || out.cleanSince()
-                        .filter(clean -> situation.reached(clean.plus(JUST_LEFT)))
-                        .isPresent();
+                || !(target.state() instanceof TargetState.Out)
+                || target.returns().workedLately();
     }
 
     /** Whether a target has failed for as long as this sorry page requires. */
@@ -377,7 +375,7 @@ final class Departures {
         ANY,
         /** Those that are only slow or past their hold-down, while returns are open. None with manual failback. */
         RESTED,
-        /** Also those in their hold-down that have worked for {@link #JUST_LEFT}. */
+        /** Also those in their hold-down that have worked for five minutes. */
         ALLOWED,
         /** The same with manual failback. The approval of a return covers only its steps, so these users need their own. */
         IF_APPROVED
@@ -396,8 +394,10 @@ final class Departures {
                 recovered == Recovered.IF_APPROVED || situation.failback().mode() != FailbackSpec.Mode.MANUAL;
         Predicate<Target> works = to -> to.healthy()
                 || (to.in() && to.edge() && to.returns().withoutErrors())
-                || (to.returns().reducedForLatency()
-                        && (recovered == Recovered.ANY || !TargetComparison.hasErrors(to.verdict())));
+                || (to.returns().slowEdge()
+                        && (recovered == Recovered.ANY
+                                || (!TargetComparison.hasErrors(to.verdict())
+                                        && SignalGate.errors(to).isEmpty())));
         Predicate<Target> mayComeBack = recovered == Recovered.ANY
                 ? this::betterThanFailing
                 : to -> approved
@@ -411,7 +411,9 @@ final class Departures {
                         && works.test(to)
                         && situation.reached(mayReturnFrom(to))
                         && (to.in() || mayComeBack.test(to)),
-                to -> to.healthy() && (to.in() || to.returning()));
+                to -> to.healthy()
+                        && (to.in() || to.returning())
+                        && SignalGate.errors(to).isEmpty());
     }
 
     /** Whether users of the failing targets could go there directly. They must not reach it through a full target without proof. */
@@ -428,6 +430,22 @@ final class Departures {
         return reliefDue() ? each(this::relief) : List.of();
     }
 
+    /** Partial moves give a CDN in its hold-down users in steps of its own, whatever the other destinations have carried. */
+    static CapacityLimits withStepsInHoldDown(Situation situation, CapacityLimits limits) {
+        CapacityLimits all = limits;
+        for (Target to : situation.allTargets()) {
+            if (!situation.oneAnswer()
+                    && to.state() instanceof TargetState.Out out
+                    && !situation.reached(to.verdict().sameUseSince().plus(out.holdDown()))
+                    && to.standing().afterFault()
+                    && !to.returns().pastHoldDown()) {
+                int step = Math.max(situation.failback().stepMaxBp(), STEP_TIMES * to.heldBp());
+                all = all.and(to, "step during the hold-down", to.heldBp() + step);
+            }
+        }
+        return all;
+    }
+
     /** Whether the pause since the last partial move has passed. All regions and CDNs share it. */
     private boolean reliefDue() {
         return !situation.anyState(
@@ -436,29 +454,58 @@ final class Departures {
 
     private Optional<Departure> relief(Target from) {
         // Users on an origin need free room more than those of a slow edge.
-        boolean waits = from.returns().reducedForLatency() && situation.originStandsIn(region);
-        boolean failsPartly = gains(from) || joins(from);
-        if (waits || from.sorryPage() || !(from.ending() || failsPartly)) {
+        if (from.sorryPage() || (from.returns().reducedForLatency() && situation.originStandsIn(region))) {
             return Optional.empty();
         }
-        List<List<CdnId>> to = ranked(
-                other -> alternative(from, other)
-                        && !heldBySignal(from, other)
-                        && (from.ending()
-                                || TargetComparison.gains(from.verdict(), other.verdict())
-                                || TargetComparison.likelyGain(from.verdict(), other.verdict())),
-                Departures::takesByWeight);
-        int keepsBp =
-                Math.min(from.ending() ? endingBp(from) : Shares.WHOLE, failsPartly ? reducedBp(from) : Shares.WHOLE);
-        return leave(from, from.heldBp() - keepsBp, to, Optional::empty);
+        Predicate<Target> better = to -> !(to.ending() && from.verdict().slowOnly())
+                && (TargetComparison.gains(from.verdict(), to.verdict())
+                        || TargetComparison.likelyGain(from.verdict(), to.verdict()));
+        Optional<Departure> forFault = gains(from) || joins(from)
+                ? reduce(
+                        from,
+                        reducedBp(from),
+                        better.and(to -> SignalGate.holdsRelief(from, to).isEmpty()),
+                        () -> heldBySignal(from, better))
+                : Optional.empty();
+        Optional<Departure> forContract = from.ending()
+                ? reduce(from, endingBp(from), to -> replaces(to, from), () -> Optional.of(whyNotReplaced(from)))
+                : Optional.empty();
+        return Stream.concat(forFault.stream(), forContract.stream())
+                .max(Comparator.comparingInt(
+                        one -> one.stays().isPresent() ? 0 : one.users().bp()));
     }
 
-    /** Errors that a signal reports weigh more than latency, and more than a small fault of a standby, whose users all move at once. */
-    private static boolean heldBySignal(Target from, Target to) {
-        boolean smallFaultOfStandby =
-                from.weight() == 0 && !from.ending() && !TargetComparison.large(from.verdict(), to.verdict());
-        return (from.verdict().slowOnly() || smallFaultOfStandby)
-                && SignalGate.errors(to).isPresent();
+    private Optional<Departure> reduce(
+            Target from, int keepsBp, Predicate<Target> takes, Supplier<Optional<String>> whyNot) {
+        return leave(
+                from,
+                from.heldBp() - keepsBp,
+                ranked(to -> alternative(from, to) && takes.test(to), Departures::takesByWeight),
+                () -> whyNot.get().map(why -> from + " gives up no users: " + why));
+    }
+
+    private Optional<String> heldBySignal(Target from, Predicate<Target> better) {
+        return targets()
+                .filter(to -> alternative(from, to) && better.test(to))
+                .flatMap(to -> SignalGate.holdsRelief(from, to).stream())
+                .findFirst();
+    }
+
+    private String whyNotReplaced(Target ending) {
+        return ending.endOfContract() + ", but "
+                + targets()
+                        .filter(to -> alternative(ending, to) && to.outlasts(ending))
+                        .flatMap(to -> SignalGate.holds(to).stream())
+                        .findFirst()
+                        .orElse("no CDN that ends later is healthy and ready for users");
+    }
+
+    /** Whether a target may take users of a CDN whose contract ends. Until its last day, there is time to wait for a healthy one. */
+    private boolean replaces(Target to, Target ending) {
+        boolean ready = to.returns().clean()
+                && situation.reached(to.returns().probedEnoughAt())
+                && SignalGate.holds(to).isEmpty();
+        return to.outlasts(ending) && (ready || ending.lastDayBegun());
     }
 
     /**
@@ -467,7 +514,9 @@ final class Departures {
      * again.
      */
     private static boolean takesByWeight(Target to) {
-        return to.in() || (to.rested() && to.returns().open() && !to.returns().asksFirst());
+        return SignalGate.errors(to).isEmpty()
+                && (to.in()
+                        || (to.rested() && to.returns().open() && !to.returns().asksFirst()));
     }
 
     /** The largest share of a CDN whose contract ends. */
@@ -517,6 +566,7 @@ final class Departures {
     private boolean standbyFailsWithoutReturn(Target from) {
         Predicate<Target> returns = to -> to.weight() > 0
                 && !to.ending()
+                && to.returns().pastHoldDown()
                 && to.returns().expected()
                 && to.returns().open();
         return from.edge()

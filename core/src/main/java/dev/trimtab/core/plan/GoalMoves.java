@@ -269,7 +269,7 @@ final class GoalMoves {
 
     /** Whether a target takes users only of one that is above its limit, not of one that is in its reserve. */
     private static boolean onlyForOverload(Target to) {
-        return !to.edge() || !to.rested();
+        return !to.edge() || !to.rested() || SignalGate.holds(to).isPresent();
     }
 
     private double excess(List<CapacityLimits.Limit> exceeded, Plan plan) {
@@ -333,7 +333,12 @@ final class GoalMoves {
      */
     private boolean takesStranded(Target to) {
         RegionId region = to.region();
-        return !SignalGate.limitUnknown(to)
+        // A standby keeps the users of a full CDN rather than give them to errors.
+        boolean overflow = to.heldBp() >= to.configuredBp()
+                && SignalGate.errors(to).isPresent()
+                && !situation.originStandsIn(region);
+        return !overflow
+                && !SignalGate.limitUnknown(to)
                 && situation.probed(region).allMatch(target -> target.weight() == 0 || target.in())
                 && situation.targets(region).anyMatch(Target::standsIn);
     }

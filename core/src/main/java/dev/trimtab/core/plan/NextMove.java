@@ -26,6 +26,7 @@ public final class NextMove {
                 return situation.now();
             }
             next.add(target.verdict().sameUseSince(), situation.name().ttl());
+            next.add(target.verdict().sameUseSince(), ReturnConditions.WORSE_AFTER);
             next.add(target.verdict().sameUseSince(), next.failback.holdDownMax());
             if (target.returning()) {
                 next.add(target.returns().probedEnoughAt(), Duration.ZERO);
@@ -108,7 +109,6 @@ public final class NextMove {
     }
 
     private void addClean(Instant since) {
-        add(since, Departures.JUST_LEFT);
         add(since, ReturnConditions.WORSE_AFTER);
     }
 

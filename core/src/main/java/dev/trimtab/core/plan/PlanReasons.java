@@ -1,6 +1,7 @@
 package dev.trimtab.core.plan;
 
 import dev.trimtab.core.health.Verdict;
+import dev.trimtab.core.intervention.Intervention;
 import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.name.Shares;
 import dev.trimtab.core.spec.FailureClass;
@@ -9,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Says for each region why its shares are what they are, and what they wait for. */
 public final class PlanReasons {
@@ -26,12 +28,24 @@ public final class PlanReasons {
         plan.shares().forEach((region, shares) -> {
             List<String> ofRegion = situation
                     .pin(region)
-                    .map(pin -> List.of("pinned by " + pin.claim().actor() + ": "
-                            + pin.claim().reason()))
+                    .map(pin -> pinned(situation, region, pin))
                     .orElseGet(() -> of(situation, region, shares, notes.getOrDefault(region, List.of())));
             all.put(region, ofRegion.isEmpty() ? List.of(byWeight(situation, plan)) : ofRegion);
         });
         return new Plan(plan.name(), plan.shares(), all);
+    }
+
+    private static List<String> pinned(Situation situation, RegionId region, Intervention.Pin pin) {
+        return Stream.concat(
+                        Stream.of("pinned by " + pin.claim().actor() + ": "
+                                + pin.claim().reason()),
+                        situation
+                                .targets(region)
+                                .filter(target ->
+                                        target.drained() && pin.shares().of(target.cdn()) > 0)
+                                .map(target ->
+                                        "the drain of " + target + " has no effect until pin " + pin.id() + " ends"))
+                .toList();
     }
 
     /** Says so when the configured shares would exceed a capacity. A provider with one answer never has them. */

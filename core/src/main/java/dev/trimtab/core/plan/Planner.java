@@ -347,7 +347,8 @@ public final class Planner {
             return Optional.empty();
         }
         Plan base = removed.emptied(refused);
-        CapacityLimits room = limits.and(refused.shortening());
+        CapacityLimits room = (why == Why.RELIEF ? Departures.withStepsInHoldDown(situation, limits) : limits)
+                .and(refused.shortening());
         Allocation allocation = new Allocation(situation, room, base).with(use(why, leaving));
         // A drain moves users of other regions only where automation may.
         boolean automatic = situation.name().automation() == Automation.AUTO
@@ -398,7 +399,9 @@ public final class Planner {
             note(
                     region,
                     from + " keeps " + Shares.percent((waits ? base.in(region) : allocation.shares(region)).of(from))
-                            + ": no other target has capacity for it ("
+                            + (why == Why.RELIEF
+                                    ? ": no other target may take more ("
+                                    : ": no other target has capacity for it (")
                             + allocation.fullIn(region) + ")"
                             + (waits && moved > 0 ? ", and a small part waits for a later DNS change" : ""));
             if (waits) {

@@ -157,13 +157,21 @@ record RemovedCdns(Situation situation, CapacityLimits limits, BiConsumer<Region
     }
 
     private boolean lackCapacity(Plan without) {
-        boolean lack = limits.fit(situation.published(), without, CapacityLimits.Use.DIRECT)
-                        .part()
-                < 1;
+        boolean lack = overloads(without);
         if (lack) {
             noteWaitForCapacity();
         }
         return lack;
+    }
+
+    private boolean overloads(Plan without) {
+        return limits.fit(situation.published(), without, CapacityLimits.Use.DIRECT)
+                        .part()
+                < 1;
+    }
+
+    private boolean toSorryPage(Plan without) {
+        return situation.allTargets().stream().anyMatch(to -> to.sorryPage() && to.shareIn(without) > to.heldBp());
     }
 
     private void noteWaitForCapacity() {
@@ -178,10 +186,8 @@ record RemovedCdns(Situation situation, CapacityLimits limits, BiConsumer<Region
     Optional<Proposal> leave(Refused refused) {
         Plan same = situation.published();
         Plan without = emptied(refused);
-        // If a rule holds their move to targets that work, they are better off where they are than on a sorry page.
-        boolean toSorryPage = !refused.equals(Refused.NOTHING)
-                && situation.allTargets().stream().anyMatch(to -> to.sorryPage() && to.shareIn(without) > to.heldBp());
-        if (toSorryPage
+        // If a rule holds their best move, they are better off where they are.
+        if ((!refused.equals(Refused.NOTHING) && (toSorryPage(without) || overloads(without)))
                 || awaitVerdict()
                 || situation.regions().stream().anyMatch(region -> overflow(without, region))) {
             return Optional.empty();

@@ -68,10 +68,17 @@ final class ReturnConditions {
                 && doubt().isEmpty();
     }
 
-    /** After a restart or a gap in the reports, the first few probes cannot show a partial fault. The next step waits for more. */
+    /**
+     * A few probes cannot show that there is no partial fault: after a restart, a gap in the reports, or a lucky run between errors.
+     * So the next step waits until the verdict has lasted.
+     */
     Instant probedEnoughAt() {
+        return probedEnoughAfter(target.verdict().since());
+    }
+
+    private Instant probedEnoughAfter(Instant start) {
         Duration window = situation.name().detect().window();
-        return target.verdict().sameUseSince().plus(Collections.min(List.of(window, failback.stepEvery())));
+        return start.plus(Collections.min(List.of(window, failback.stepEvery())));
     }
 
     /** Why users do not return although the verdict would allow it. */
@@ -206,25 +213,35 @@ final class ReturnConditions {
     }
 
     /**
-     * Whether the CDN may take users of one that fails partly: after its hold-down, or when it has been usable for as long and
-     * fails less. A CDN that is slow or has a few errors never completes a hold-down, but serves users better all the same.
+     * Whether the CDN may take users of one that fails partly. Before its hold-down is over, it must fail less, and have
+     * {@link #workedLately} or been usable for a hold-down. A CDN with a few errors never completes one.
      */
     boolean mayRelieve(Target from) {
         Verdict verdict = target.verdict();
         Duration holdDown = target.standing().relapses().holdDown(failback, situation.now());
         boolean justReduced = target.state() instanceof TargetState.Eased eased
+                && !(target.ending() && clean())
                 && !situation.reached(eased.steppedAt().plus(holdDown));
         boolean workedBeforeGap = target.standing()
                 .slowness()
                 .filter(slow -> slow.beforeGapIn(verdict))
                 .isPresent();
+        boolean longUsable = (onlySlow() || !justReduced)
+                && situation.reached(
+                        workedBeforeGap
+                                ? probedEnoughAfter(verdict.sameUseSince())
+                                : verdict.sameUseSince().plus(holdDown));
         return pastHoldDown()
-                || ((onlySlow() || !justReduced)
-                        && situation.reached(
-                                workedBeforeGap
-                                        ? probedEnoughAt()
-                                        : verdict.sameUseSince().plus(holdDown))
-                        && TargetComparison.likelyGain(from.verdict(), verdict));
+                || ((longUsable || workedLately()) && TargetComparison.likelyGain(from.verdict(), verdict));
+    }
+
+    /** Whether a CDN that users left has been healthy for five minutes, or usable for as long and is only slow now. */
+    boolean workedLately() {
+        Optional<Instant> clean =
+                target.state() instanceof TargetState.Away left ? left.cleanSince() : Optional.empty();
+        return clean.or(() -> Optional.of(target.verdict().sameUseSince()).filter(any -> onlySlow()))
+                .filter(since -> situation.reached(since.plus(WORSE_AFTER)))
+                .isPresent();
     }
 
     /** Whether the CDN is slow, but no more requests fail than normal. */
@@ -242,7 +259,12 @@ final class ReturnConditions {
 
     /** Whether part of its users have left an edge, and it is only slow. */
     boolean reducedForLatency() {
-        return target.edge() && target.state() instanceof TargetState.Eased && !target.ending() && onlySlow();
+        return target.state() instanceof TargetState.Eased && slowEdge();
+    }
+
+    /** Whether it is an edge that only latency speaks against. */
+    boolean slowEdge() {
+        return target.edge() && !target.ending() && onlySlow();
     }
 
     /** Whether health and latency of the CDN allow more users. */

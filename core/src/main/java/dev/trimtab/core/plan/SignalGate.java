@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Whether signals let a return or a rebalancing give a CDN more users. Failovers and operators never ask. Only signals that
+ * Whether signals let a return, a rebalancing or a partial move give a CDN more users. Failovers and operators never ask. Only signals that
  * are configured can hold anything.
  *
  * <p>Signals start no failover: no number about real users is reliable enough to move them.
@@ -54,7 +54,18 @@ final class SignalGate {
                 : Stream.empty();
     }
 
-    /** Says so if too many requests of users fail at the CDN. That also holds some partial moves. */
+    /** Why a partial move waits: by its signal, the destination has too many errors, and more than half as many as the source. */
+    static Optional<String> holdsRelief(Target from, Target to) {
+        double left =
+                Math.max(errorRatio(from), from.verdict().evidence().fresh().ratio());
+        return errors(to).filter(any -> 2 * errorRatio(to) > left);
+    }
+
+    private static double errorRatio(Target target) {
+        return reading(target, Measure.ERROR_RATIO) instanceof Reading.Known(double ratio) ? ratio : 0;
+    }
+
+    /** Says so if too many requests of users fail at the CDN. */
     static Optional<String> errors(Target target) {
         return target.situation()
                 .signals()

@@ -52,7 +52,7 @@ public record Situation(
         SortedMap<CdnId, OriginGate> gates,
         Instant now) {
     /** A CDN with a configured end date starts to lose users this long before. */
-    private static final Duration ENDING_EARLY = Duration.ofDays(1);
+    static final Duration ENDING_EARLY = Duration.ofDays(1);
 
     /** Parts of a move that a limit has shortened are at least this far apart, so that few writes are needed. */
     public static final Duration MORE_AFTER = Duration.ofMinutes(2);

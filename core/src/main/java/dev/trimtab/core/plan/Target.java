@@ -227,6 +227,15 @@ record Target(Situation situation, RegionId region, CdnId cdn) {
         return situation.reached(Situation.leavesAt(spec()));
     }
 
+    boolean lastDayBegun() {
+        return ending() && situation.reached(Situation.leavesAt(spec()).plus(Situation.ENDING_EARLY));
+    }
+
+    /** Whether its contract ends later than that of another CDN, or never. */
+    boolean outlasts(Target other) {
+        return Situation.leavesAt(spec()).isAfter(Situation.leavesAt(other.spec()));
+    }
+
     /** Why a target that is {@link #ending} loses its users. */
     String endOfContract() {
         return "its contract ends on " + spec().endsOn().orElseThrow() + " (endsOn)";

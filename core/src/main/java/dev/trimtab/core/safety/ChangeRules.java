@@ -9,6 +9,7 @@ import dev.trimtab.core.name.SteeredName;
 import dev.trimtab.core.plan.Move;
 import dev.trimtab.core.safety.SafetyContext.ProviderProgress;
 import dev.trimtab.core.spec.CdnKind;
+import dev.trimtab.core.spec.LimitsSpec;
 import dev.trimtab.core.spec.TargetSpec;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -50,12 +51,14 @@ final class ChangeRules {
 
     /**
      * Limits the changes of a name within an hour (change budget). A part of the budget is reserved for failovers:
-     * returns, rebalancing and moves for latency cannot use it. Users may always leave an UNHEALTHY target.
+     * returns, new weights and moves for latency cannot use it, and overloads only half.
+     * Users may always leave an UNHEALTHY target.
      */
     static final SafetyRule CHANGES_PER_HOUR = new SafetyRule(
             "changes-per-hour",
             "a change when `limits.changesPerHour` changes were made within the last hour. Returns, rebalancing"
-                    + " and moves for latency must leave `limits.reservedForFailovers` of them for failovers. Moves away"
+                    + " and moves for latency must leave `limits.reservedForFailovers` of them for failovers; moves off an"
+                    + " overloaded CDN must leave half. Moves away"
                     + " from an UNHEALTHY target or a sorry page are never blocked",
             "waiting, or a higher `limits.changesPerHour`",
             ChangeRules::changesPerHour);
@@ -144,14 +147,18 @@ final class ChangeRules {
             return CHANGES_PER_HOUR.allows(recent.size() + " changes within the last hour; moves away from an"
                     + " UNHEALTHY target or a sorry page are not limited");
         }
-        boolean forFault = input.move() == Move.OPERATOR
-                || input.move() == Move.FIRST
-                || (input.move() == Move.ESCAPE && leaves(input, verdict -> !verdict.slowOnly()));
-        int limit = forFault
-                ? input.name().limits().changesPerHour()
-                : input.name().limits().changesPerHourForReturns();
-        String numbers = recent.size() + " changes within the last hour, limit " + limit
-                + (forFault ? "" : " for returns, rebalancing and moves for latency");
+        LimitsSpec limits = input.name().limits();
+        int limit = limits.changesPerHourForReturns();
+        String purpose = " for returns, rebalancing and moves for latency";
+        if (forFault(input)) {
+            limit = limits.changesPerHour();
+            purpose = "";
+        } else if (forOverload(input)) {
+            // A rising demand causes one overload after the other.
+            limit += limits.reservedForFailovers() / 2;
+            purpose = " for overloads";
+        }
+        String numbers = recent.size() + " changes within the last hour, limit " + limit + purpose;
         if (recent.size() < limit) {
             return CHANGES_PER_HOUR.allows(numbers);
         }
@@ -161,6 +168,19 @@ final class ChangeRules {
         return CHANGES_PER_HOUR.holds(
                 numbers,
                 "waiting until " + lifts.truncatedTo(ChronoUnit.SECONDS) + ", or a higher `limits.changesPerHour`");
+    }
+
+    private static boolean forFault(SafetyReview.Input input) {
+        return input.move() == Move.OPERATOR
+                || input.move() == Move.FIRST
+                || (input.move() == Move.ESCAPE && leaves(input, verdict -> !verdict.slowOnly()));
+    }
+
+    private static boolean forOverload(SafetyReview.Input input) {
+        return input.move() == Move.REBALANCE
+                && input.current()
+                        .filter(now -> input.situation().limits().easesOverload(now, input.wanted()))
+                        .isPresent();
     }
 
     private static boolean leavesSorryPage(SafetyReview.Input input) {

@@ -339,8 +339,15 @@ public final class Decider {
                 results);
     }
 
-    private boolean holds(Planner.Proposal moves) {
-        return hold(input.examine(moves)).isPresent();
+    private boolean holds(Planner.Proposal part) {
+        return hold(allowingRemovedCdns(input.examine(part))).isPresent();
+    }
+
+    /** For shares that are not going to be written: the published ones, or a part of a proposal. A removed CDN may still have users there. */
+    private static List<RuleResult> allowingRemovedCdns(List<RuleResult> results) {
+        return results.stream()
+                .filter(result -> !(result.holds() && result.rule().equals(TargetRules.KNOWN_TARGETS.name())))
+                .toList();
     }
 
     /** The rules that hold a failover, but may allow a smaller one. An operator's move is held as a whole. */
@@ -443,7 +450,8 @@ public final class Decider {
         }
         Plan current = PlanReasons.explained(situation, situation.withoutRemovedRegions(), notes);
         if (TargetRules.allTargetsFail(situation.spec(), situation.name(), situation.verdicts())) {
-            List<RuleResult> results = SafetyReview.examine(input.review(situation.current(), current, Move.REBALANCE));
+            List<RuleResult> results = allowingRemovedCdns(
+                    SafetyReview.examine(input.review(situation.current(), current, Move.REBALANCE)));
             Decision held = decided(situation, current, Move.REBALANCE, Disposition.KEEP, AS_PLANNED, results);
             if (held.holds()) {
                 return new Outcome(held, Optional.empty(), situation);

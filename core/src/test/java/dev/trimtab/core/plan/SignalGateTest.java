@@ -14,6 +14,7 @@ import dev.trimtab.core.observe.Reading;
 import dev.trimtab.core.spec.CdnSpec;
 import dev.trimtab.core.spec.Measure;
 import java.time.Duration;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -174,6 +175,22 @@ class SignalGateTest {
         bench.after(LONG);
 
         assertThat(bench.share(B)).isEqualTo(Shares.WHOLE);
+    }
+
+    @Test
+    void reported_errors_hold_the_end_of_a_contract_only_until_its_last_day() {
+        PlanBench bench = new PlanBench();
+        bench.round();
+        bench.cdn(Specs.edge(A).endsOn(LocalDate.parse("2026-11-26")));
+        bench.cdn(Specs.edge(B).signals(Measure.ERROR_RATIO));
+        bench.readings.put("b-errorRatio", new Reading.Known(0.1));
+
+        bench.after(Duration.ofHours(13));
+        assertThat(bench.because)
+                .contains("a gives up no users: its contract ends on 2026-11-26", "10 % of the requests to b fail");
+
+        bench.after(LONG);
+        assertThat(bench.share(A)).isZero();
     }
 
     @Test

@@ -124,6 +124,30 @@ class ExpectedReasonsTest {
                 .contains("it was slow with 400 ms", "until 2026-11-25T10:03:50Z at the latest");
     }
 
+    @Test
+    void a_removed_cdn_is_not_the_reason_when_all_targets_fail() {
+        assertThat(reasons("""
+                edge a weight=50
+                edge b weight=50
+                edge c weight=50
+                1m fail b 100% *
+                1m fail c 100% *
+                2m remove a
+                end 3m
+                """).getLast()).contains("held by all-targets-red");
+    }
+
+    @Test
+    void a_drain_names_the_pin_that_overrules_it() {
+        assertThat(reasons("""
+                edge a weight=50
+                edge b weight=50
+                1m pin p1 * a=50%,b=50% until 1h
+                2m drain d1 a * until 1h
+                end 3m
+                """).getLast()).contains("the drain of a has no effect until pin p1 ends");
+    }
+
     private static List<String> reasons(String text) {
         return Judge.run(CaseText.read("region default 70%\n" + text)).why().stream()
                 .map(why -> why.text())

@@ -1513,6 +1513,237 @@ class ExpectedSharesTest {
                 """)).containsEntry("a", 1_100);
     }
 
+    @Test
+    void the_end_of_a_contract_waits_while_users_of_the_other_cdn_report_errors() {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50
+                30s signal b 10%
+                1m ending a
+                end 3m
+                """)).containsEntry("a", 5_000);
+    }
+
+    @Test
+    void cdns_whose_contracts_end_together_do_not_exchange_users() {
+        assertThat(lastShares("""
+                edge a weight=95
+                edge b weight=5
+                1m ending a
+                1m ending b
+                end 3m
+                """)).containsEntry("a", 9_500);
+    }
+
+    @Test
+    void latency_sends_no_users_to_a_cdn_whose_contract_ends() {
+        assertThat(lastShares("""
+                settings fast
+                edge a weight=50
+                edge b weight=50
+                0s signal b 10%
+                10s ending a
+                1m slow b 2000% *
+                end 6m
+                """)).containsEntry("a", 5_000);
+    }
+
+    @Test
+    void a_reserve_is_not_freed_at_the_cost_of_reported_errors() {
+        assertThat(lastShares("""
+                edge a weight=50 capacity=60%
+                edge b weight=50
+                edge c
+                20s fail c 100% *
+                30s signal b 10%
+                1m demand 120%
+                end 3m
+                """)).containsEntry("a", 5_000);
+    }
+
+    @Test
+    void users_of_a_removed_cdn_go_to_the_target_that_a_rule_allows() {
+        assertThat(lastShares("""
+                edge a weight=60
+                edge b weight=20 atMost=40%
+                edge c weight=20
+                1m remove a
+                end 2m
+                """)).isEqualTo(Map.of("b", 2_000, "c", 8_000));
+    }
+
+    @Test
+    void a_rule_does_not_push_users_of_a_removed_cdn_onto_a_full_one() {
+        assertThat(lastShares("""
+                edge a weight=60
+                edge b weight=20 atMost=40%
+                edge c weight=20 capacity=20%
+                1m remove a
+                end 2m
+                """)).containsEntry("c", 2_000);
+    }
+
+    @Test
+    void an_overload_may_use_half_of_the_changes_that_are_reserved_for_failovers() {
+        assertThat(lastShares("""
+                settings default changesPerHour=6
+                edge a weight=50
+                edge b weight=50
+                1m capacity a 40%
+                4m capacity a 30%
+                7m capacity a 20%
+                end 8m
+                """)).containsEntry("a", 3_000);
+    }
+
+    @Test
+    void a_slow_cdn_that_had_failed_takes_the_excess_of_a_full_one() {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50 capacity=70%
+                1m demand 60%
+                2m fail a 100% *
+                4m fail a 0% *
+                4m slow a 200% *
+                6m demand 100%
+                end 12m
+                """)).containsEntry("b", 7_000);
+    }
+
+    @Test
+    void a_lucky_run_of_probes_does_not_continue_a_return() {
+        assertThat(lastShares("""
+                edge a weight=100
+                edge b
+                1m fail a 100% *
+                3m fail a 0% *
+                40m fail a 14% *
+                end 70m
+                """)).containsEntry("a", 3_100);
+    }
+
+    @Test
+    void a_small_full_cdn_does_not_keep_users_from_a_recovered_one() {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=40
+                edge c weight=10 capacity=15%
+                1m fail a 100% *
+                2m fail a 0% *
+                3m fail b 15% *
+                end 12m
+                """)).containsKey("a");
+    }
+
+    @Test
+    void users_leave_errors_for_a_slow_cdn_during_its_hold_down() {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50
+                1m slow a 200% *
+                5m fail a 100% *
+                7m fail a 0% *
+                8m fail b 15% *
+                end 18m
+                """)).containsKey("a");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3, 4000", "40, 5000"})
+    void a_partial_move_compares_the_reported_errors_of_its_destination(int errors, int share) {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50
+                30s signal b %d%%
+                1m fail a 12%% *
+                end 12m
+                """.formatted(errors))).containsEntry("a", share);
+    }
+
+    @Test
+    void a_slow_cdn_that_had_failed_makes_room_for_a_failover_in_another_region() {
+        var answers = Judge.run(CaseText.read("""
+                region default 60%
+                region de 40%
+                edge a weight=50
+                edge b weight=50 capacity=80%
+                1m fail a 100% *
+                5m fail a 0% default
+                5m slow a 200% default
+                end 8m
+                """)).shares().stream()
+                .filter(answer -> answer.region().equals("de"))
+                .toList();
+
+        assertThat(answers.getLast().bp()).containsOnlyKeys("b");
+    }
+
+    @Test
+    void a_standby_with_errors_does_not_wait_for_a_hold_down_beside_one_without() {
+        assertThat(lastShares("""
+                edge a weight=100
+                edge s standby=2%
+                edge t standby=2%
+                1m fail a 100% *
+                3m fail a 0% *
+                7m fail s 17% *
+                end 15m
+                """)).containsOnlyKeys("t");
+    }
+
+    @Test
+    void a_partial_move_gives_a_cdn_in_its_hold_down_one_step() {
+        assertThat(lastShares("""
+                edge a weight=40
+                edge b weight=40
+                edge c weight=20 capacity=35%
+                1m fail a 100% *
+                2m fail b 10% *
+                3m fail a 0% *
+                14m fail a 100% *
+                16m fail a 0% *
+                end 25m
+                """)).containsEntry("a", 1_000);
+    }
+
+    @Test
+    void an_overload_goes_to_a_standby_before_a_cdn_with_reported_errors() {
+        assertThat(lastShares("""
+                edge a weight=50 capacity=60%
+                edge b weight=50
+                edge s
+                1m signal b 30%
+                2m demand 200%
+                end 6m
+                """)).containsEntry("b", 5_000);
+    }
+
+    @Test
+    void errors_bring_users_back_to_a_cdn_whose_contract_ends() {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50
+                21m ending a
+                28m fail b 25% *
+                end 48m
+                """))
+                .hasEntrySatisfying("a", share -> assertThat(share).isGreaterThan(3_000));
+    }
+
+    @Test
+    void a_slow_cdn_with_reported_errors_takes_no_excess() {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50
+                1m fail a 100% *
+                3m fail a 0% *
+                3m slow a 400% *
+                3m signal a 60%
+                10m capacity b 80%
+                end 12m
+                """)).containsOnlyKeys("b");
+    }
+
     private static String alarms(String text) {
         return Judge.run(CaseText.read("region default 100%\n" + text)).alarms().toString();
     }
