@@ -340,7 +340,7 @@ public final class Reconciler {
         }
         boolean calm = !rulesMeasureTime(input.spec());
         Instant at = waits ? Instant.MAX : readAt;
-        if (!after.targetStates().allIn()) {
+        if (!after.targetStates().allIn() || candidate.asked().situation().usersOnEndingCdn()) {
             at = earlier(at, calm ? NextMove.notBefore(candidate.asked().situation()) : now);
         }
         for (SortedMap<CdnId, Verdict> byCdn : input.verdicts().values()) {

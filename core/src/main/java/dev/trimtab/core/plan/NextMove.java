@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * When time alone may move users of a name whose plan stays as it is although a CDN is out, reduced, returning or drained.
+ * When time alone may move users of a name whose plan stays as it is although a CDN is out, reduced, returning, drained or ending.
  * Until then the name needs no planning. Every wait of the planner for such a name must be listed here.
  */
 public final class NextMove {
@@ -90,15 +90,12 @@ public final class NextMove {
             add(over, failback.stepEvery());
             add(over, failback.holdDown());
         });
+        if (standing.state() instanceof TargetState.Away left) {
+            left.cleanSince().ifPresent(since -> add(since, ReturnConditions.WORSE_AFTER));
+        }
         switch (standing.state()) {
-            case TargetState.Out out -> {
-                add(out.since(), Departures.JUST_LEFT);
-                out.cleanSince().ifPresent(this::addClean);
-            }
-            case TargetState.Eased eased -> {
-                add(eased.steppedAt(), failback.stepEvery());
-                eased.cleanSince().ifPresent(this::addClean);
-            }
+            case TargetState.Out out -> add(out.since(), Departures.JUST_LEFT);
+            case TargetState.Eased eased -> add(eased.steppedAt(), failback.stepEvery());
             case TargetState.Returning returning -> {
                 add(returning.steppedAt(), failback.stepEvery());
                 add(returning.steppedAt(), failback.stepEvery().multipliedBy(2));
@@ -106,10 +103,6 @@ public final class NextMove {
             case TargetState.In in -> {}
             case TargetState.Drained drained -> {}
         }
-    }
-
-    private void addClean(Instant since) {
-        add(since, ReturnConditions.WORSE_AFTER);
     }
 
     private void add(Instant since, Duration wait) {

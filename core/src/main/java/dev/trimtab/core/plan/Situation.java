@@ -377,6 +377,18 @@ public record Situation(
                 .orElse(Instant.MAX);
     }
 
+    /** Whether users are on a CDN whose contract ends. They may be waiting for their first step. */
+    public boolean usersOnEndingCdn() {
+        for (TargetSpec target : name.targets()) {
+            if (reached(leavesAt(spec.cdn(target.cdn())))
+                    && regions.stream()
+                            .anyMatch(region -> target(region, target.cdn()).heldBp() > 0)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     /** When the next CDN starts to lose users because of its end date. */
     public static Instant nextEnd(Spec spec, NameSpec name, Instant now) {
         Instant next = Instant.MAX;
