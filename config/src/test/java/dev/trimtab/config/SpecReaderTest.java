@@ -262,7 +262,7 @@ final class SpecReaderTest {
                 .isEqualTo(new CdnSpec.Rates(
                         Optional.of(6_000L), new TreeMap<>(Map.of(new RegionId("eu"), 900L)), Optional.of(20_000L)));
         assertThat(beta.usable(6_000)).isEqualTo(4_500);
-        assertThat(good.warnings().toString()).doesNotContain("demand");
+        assertThat(good.warnings()).singleElement().asString().contains("has no effect for [eu]");
 
         ConfigResult.Good unmeasured =
                 good(Example.small("capacity: { maxShare: 100% } }\nregions", "capacity: { maxRps: 6000 } }\nregions"));
@@ -302,12 +302,19 @@ final class SpecReaderTest {
     void a_limit_for_a_region_that_is_not_steered_is_a_warning() {
         String yaml =
                 Example.small("beta, kind: edge, capacity: {", "beta, kind: edge, capacity: { regions: { eu: 10% },");
-        String steered = Example.changed(yaml, "automation: auto", "regions: [eu, default]");
+        String listed = Example.changed(yaml, "automation: auto", "regions: [eu, default]");
+        String steered = Example.changed(
+                listed,
+                "type: embedded, zone: steer.example.com, ns: [ns1.example.com, ns2.example.com]",
+                "type: route53, zone: steer.example.com, zoneId: Z0123456789ABC");
 
         assertThat(good(yaml).warnings())
                 .singleElement()
                 .asString()
                 .contains("names[0].targets[1]", "capacity.regions of beta has no effect for [eu]");
+        assertThat(good(listed).warnings().toString())
+                .as("the embedded server cannot separate regions")
+                .contains("has no effect for [eu]");
         assertThat(good(steered).warnings().toString()).doesNotContain("capacity.regions");
     }
 
