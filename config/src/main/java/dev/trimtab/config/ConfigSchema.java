@@ -230,7 +230,7 @@ final class ConfigSchema {
                     "endsOn",
                     TextFormats.DATE,
                     "",
-                    "last day of its contract; traffic leaves it in steps from the day before; on that day only for healthy CDNs"),
+                    "last day of its contract; traffic leaves it in steps from the day before, and waits for a healthy CDN until the last day"),
             optional(
                     "knownGaps",
                     new ListOf(TextFormats.ANY, 0, LIST_MAX),

@@ -430,7 +430,7 @@ final class Departures {
         return reliefDue() ? each(this::relief) : List.of();
     }
 
-    /** Partial moves give a CDN in its hold-down users in steps of its own, whatever the other destinations have carried. */
+    /** Limits what a partial move gives a CDN in its hold-down. Its step depends on its own share, not on those of the others. */
     static CapacityLimits withStepsInHoldDown(Situation situation, CapacityLimits limits) {
         CapacityLimits all = limits;
         for (Target to : situation.allTargets()) {
@@ -470,6 +470,7 @@ final class Departures {
         Optional<Departure> forContract = from.ending()
                 ? reduce(from, endingBp(from), to -> replaces(to, from), () -> Optional.of(whyNotReplaced(from)))
                 : Optional.empty();
+        // If both reasons apply, the one that moves more users counts.
         return Stream.concat(forFault.stream(), forContract.stream())
                 .max(Comparator.comparingInt(
                         one -> one.stays().isPresent() ? 0 : one.users().bp()));

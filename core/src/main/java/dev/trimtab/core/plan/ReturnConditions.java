@@ -262,7 +262,7 @@ final class ReturnConditions {
         return target.state() instanceof TargetState.Eased && slowEdge();
     }
 
-    /** Whether it is an edge that only latency speaks against. */
+    /** Whether it is an edge that is slow, has no errors, and whose contract continues. */
     boolean slowEdge() {
         return target.edge() && !target.ending() && onlySlow();
     }

@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Whether signals let a return, a rebalancing or a partial move give a CDN more users. Failovers and operators never ask. Only signals that
- * are configured can hold anything.
+ * Whether signals let a return, a rebalancing or a partial move give a CDN more users. They hold no failover and no
+ * operator. Only signals that are configured can hold anything.
  *
  * <p>Signals start no failover: no number about real users is reliable enough to move them.
  */

@@ -90,6 +90,21 @@ class LeavingFailedTargetsTest {
     }
 
     @Test
+    void with_one_answer_users_return_early_from_a_target_with_a_few_errors() {
+        bench.division = ShareDivision.ONE_OF;
+        bench.round();
+        bench.says(A, State.UNHEALTHY, 1);
+        bench.after(Duration.ofMinutes(1));
+        bench.says(B, State.DEGRADED, 0.1);
+        bench.says(A, State.HEALTHY, 0);
+        bench.after(Duration.ofMinutes(4));
+        assertThat(bench.share(B)).isEqualTo(10_000);
+
+        bench.after(Duration.ofMinutes(2));
+        assertThat(bench.share(A)).as("its hold-down lasts 20 minutes").isEqualTo(10_000);
+    }
+
+    @Test
     void a_sorry_page_gets_users_only_after_its_delay_whichever_edge_fails_first() {
         withSorryPage();
         bench.round();

@@ -118,7 +118,9 @@ class PlanningTest {
         bench.after(Duration.ofMinutes(30));
         assertThat(bench.share(A)).isEqualTo(1_100);
         bench.says(A, State.HEALTHY, 0);
-        bench.after(Duration.ofMinutes(6));
+        bench.after(Duration.ofMinutes(4));
+        assertThat(bench.share(A)).isEqualTo(1_100);
+        bench.after(Duration.ofMinutes(2));
         assertThat(bench.share(A)).isEqualTo(2_100);
     }
 

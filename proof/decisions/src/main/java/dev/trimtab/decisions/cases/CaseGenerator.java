@@ -160,7 +160,7 @@ public final class CaseGenerator {
         return cdns;
     }
 
-    /** Sometimes a custom rule limits the share of a target. It allows the first plan, which limits must not change then. */
+    /** Sometimes a custom rule limits the share of a target. Only where the first plan follows the weights, so that the rule allows it. */
     private static List<Cdn> withRule(List<Cdn> cdns, boolean weighted, long seed) {
         SeededRandom rules = SeededRandom.of(seed, "rules");
         Cdn chosen = rules.pick(cdns);

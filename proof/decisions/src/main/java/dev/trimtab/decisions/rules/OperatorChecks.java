@@ -81,11 +81,13 @@ final class OperatorChecks implements Check {
                     && !now.changed(region)
                     && now.mayFailOver(region)
                     && now.settings().changesPerHour() > Settings.DEFAULT.changesPerHour();
-            Optional<String> working = FailoverChecks.destination(
-                    now,
-                    region,
-                    cdn,
-                    other -> due && !now.ending(other) && !now.badSignal(other, 0) && now.works(region, other, PROVEN));
+            Optional<String> working = due
+                    ? FailoverChecks.destination(
+                            now,
+                            region,
+                            cdn,
+                            other -> !now.ending(other) && !now.badSignal(other, 0) && now.works(region, other, PROVEN))
+                    : Optional.empty();
             if (timer.exceeds(List.of(Rule.ENDING, region, cdn), working.isPresent(), now.t(), PROVEN)) {
                 String seen = "ending " + cdn + " keeps " + percent(now.share(region, cdn)) + " although "
                         + working.orElseThrow() + " works and has room";

@@ -131,16 +131,15 @@ final class WholeCaseChecks {
                 .count();
         TreeMap<String, SortedMap<String, Integer>> wanted = new TreeMap<>();
         last.regions().forEach(one -> wanted.put(one, configured(last, one)));
+        SortedMap<String, Integer> expected = wanted.getOrDefault(region, new TreeMap<>());
         boolean possible = wanted.values().stream().noneMatch(Map::isEmpty)
-                && configured(last, region).entrySet().stream()
-                        .allMatch(share -> share.getValue() <= last.allowedBp(share.getKey()))
+                && expected.entrySet().stream().allMatch(share -> share.getValue() <= last.allowedBp(share.getKey()))
                 && last.configuration().cdns().stream()
                         .allMatch(cdn -> last.load(cdn.name(), wanted) <= 0.95 * last.limit(cdn.name()))
                 && (!settings.failback().equals("manual") || approvals > 2)
                 && last.calmFor(settings.settles() / 2)
                 && !last.configuration().holdsOneAnswer();
         SortedMap<String, Integer> ends = last.shares(region);
-        SortedMap<String, Integer> expected = wanted.getOrDefault(region, new TreeMap<>());
         TreeSet<String> cdns = new TreeSet<>(ends.keySet());
         cdns.addAll(expected.keySet());
         boolean differs = cdns.stream()
