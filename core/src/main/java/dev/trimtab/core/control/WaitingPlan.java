@@ -2,6 +2,7 @@ package dev.trimtab.core.control;
 
 import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.name.Shares;
+import dev.trimtab.core.plan.CapacityLimits;
 import dev.trimtab.core.plan.Move;
 import dev.trimtab.core.plan.Plan;
 import dev.trimtab.core.plan.Situation;
@@ -123,6 +124,7 @@ final class WaitingPlan {
      */
     private static boolean decidedAgain(Plan accepted, NameState earlier, StepInput input) {
         Plan served = earlier.current().orElseThrow();
+        CapacityLimits limits = input.situation(earlier.memory()).limits();
         NameState state = earlier;
         for (int plans = 0; plans < PLANS_MAX; plans++) {
             Reconciler.Result next = Reconciler.step(state, input.aloneWithApproval(accepted));
@@ -136,7 +138,10 @@ final class WaitingPlan {
                         && accepted.between(served, next.decision().wanted().orElseThrow());
             }
             state = next.state();
-            if (accepted.between(served, state.current().orElseThrow())) {
+            Plan decided = state.current().orElseThrow();
+            // Its moves may now need the room that other moves of the new plans make.
+            if (accepted.between(served, decided)
+                    && !(limits.overloads(served, accepted) && limits.overloads(decided, accepted))) {
                 return true;
             }
         }

@@ -358,6 +358,11 @@ public final class CapacityLimits {
         return ofOrigins().stream().allMatch(limit -> limit.allows(to) || limit.load(to) <= limit.load(from));
     }
 
+    /** Whether a change sends a target more users than it can serve. Cache misses do not count. */
+    public boolean overloads(Plan before, Plan after) {
+        return fit(before, after, Use.DIRECT).part() < 1;
+    }
+
     /** Whether a change takes load from an edge that is above a limit. */
     public boolean easesOverload(Plan from, Plan to) {
         return limits.stream()
