@@ -15,6 +15,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
@@ -163,6 +164,42 @@ final class Allocation {
             }
         }
         return left;
+    }
+
+    /**
+     * The same users with the warmest caches as their first choice, if the origin then lets clearly more of them move. Otherwise a
+     * cold cache would use up its room for a few.
+     */
+    List<Users> warmestFirst(List<Users> all) {
+        List<Users> best = all;
+        for (CapacityLimits.Limit origin : limits.ofOrigins()) {
+            int staying = unservedBp(best);
+            List<Users> sorted =
+                    all.stream().map(users -> byMisses(users, origin)).toList();
+            if (staying > 0 && !sorted.equals(best) && unservedBp(sorted) <= Math.max(0, staying - GoalMoves.MORE_BP)) {
+                best = sorted;
+            }
+        }
+        return best;
+    }
+
+    private Users byMisses(Users users, CapacityLimits.Limit origin) {
+        ToDoubleFunction<CdnId> misses = cdn ->
+                situation.target(users.region(), cdn).edge() ? origin.cost(users.region(), cdn) : Double.MAX_VALUE;
+        return users.toward(users.to().stream()
+                .sorted(Comparator.comparingDouble(
+                        group -> group.stream().mapToDouble(misses).max().orElseThrow()))
+                .toList());
+    }
+
+    /** How many of these users would have to stay, or get a sorry page. */
+    private int unservedBp(List<Users> all) {
+        return sum(with(use)
+                .move(all.stream()
+                        .map(users -> users.toward(without(
+                                users.to(),
+                                cdn -> situation.target(users.region(), cdn).sorryPage())))
+                        .toList()));
     }
 
     /**

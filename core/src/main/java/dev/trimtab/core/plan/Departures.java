@@ -460,12 +460,11 @@ final class Departures {
         Predicate<Target> better = to -> !(to.ending() && from.verdict().slowOnly())
                 && (TargetComparison.gains(from.verdict(), to.verdict())
                         || TargetComparison.likelyGain(from.verdict(), to.verdict()));
+        Predicate<Target> takes =
+                better.and(to -> SignalGate.holdsMove(from, to).isEmpty());
         Optional<Departure> forFault = gains(from) || joins(from)
-                ? reduce(
-                        from,
-                        reducedBp(from),
-                        better.and(to -> SignalGate.holdsRelief(from, to).isEmpty()),
-                        () -> heldBySignal(from, better))
+                ? reduce(from, reducedBp(from), takes, () -> heldBySignal(from, better))
+                        .or(() -> toOtherStandby(from, takes))
                 : Optional.empty();
         Optional<Departure> forContract = from.ending()
                 ? reduce(from, endingBp(from), to -> replaces(to, from), () -> Optional.of(whyNotReplaced(from)))
@@ -485,10 +484,28 @@ final class Departures {
                 () -> whyNot.get().map(why -> from + " gives up no users: " + why));
     }
 
+    /** {@link #reducedBp} leaves the users of a standby to a return. That takes many steps, so they move to a healthy standby meanwhile. */
+    private Optional<Departure> toOtherStandby(Target from, Predicate<Target> takes) {
+        return degradedStandby(from) && !situation.oneAnswer()
+                ? reduce(
+                        from,
+                        0,
+                        takes.and(to -> to.weight() == 0 && to.in() && to.healthy() && !to.ending()),
+                        Optional::empty)
+                : Optional.empty();
+    }
+
+    private static boolean degradedStandby(Target from) {
+        return from.edge()
+                && from.weight() == 0
+                && from.is(Verdict.State.DEGRADED)
+                && !from.verdict().slowOnly();
+    }
+
     private Optional<String> heldBySignal(Target from, Predicate<Target> better) {
         return targets()
                 .filter(to -> alternative(from, to) && better.test(to))
-                .flatMap(to -> SignalGate.holdsRelief(from, to).stream())
+                .flatMap(to -> SignalGate.holdsMove(from, to).stream())
                 .findFirst();
     }
 
@@ -570,10 +587,7 @@ final class Departures {
                 && to.returns().pastHoldDown()
                 && to.returns().expected()
                 && to.returns().open();
-        return from.edge()
-                && from.weight() == 0
-                && !from.verdict().slowOnly()
-                && targets().noneMatch(returns.and(to -> alternative(from, to)));
+        return degradedStandby(from) && targets().noneMatch(returns.and(to -> alternative(from, to)));
     }
 
     /** Whether a partial move helps. Requires a quorum for DEGRADED: the newest probes alone may come from one network. */
@@ -651,8 +665,10 @@ final class Departures {
             if (place.rank() == Rank.IN_USE) {
                 groups.add(cdns);
             } else {
+                boolean byErrors = cdns.stream().map(this::target).anyMatch(Departures::reportsErrorsBeforeUse);
                 situation.name().fallbackOrder().stream()
                         .filter(cdns::contains)
+                        .sorted(Comparator.comparingDouble(cdn -> byErrors ? SignalGate.failingPart(target(cdn)) : 0))
                         .forEach(cdn -> groups.add(List.of(cdn)));
             }
         });
@@ -704,11 +720,13 @@ final class Departures {
         };
     }
 
+    /** A signal chooses the standby, but starts no change to another one. */
+    private static boolean reportsErrorsBeforeUse(Target edge) {
+        return edge.weight() == 0 && !edge.standsIn() && SignalGate.errors(edge).isPresent();
+    }
+
     private static Rank rankOfStandby(Target edge) {
-        return (edge.is(Verdict.State.DEGRADED) && !edge.returns().withoutErrors())
-                        || edge.downIn().isPresent()
-                ? Rank.STANDBY_WITH_ERRORS
-                : Rank.STANDBY;
+        return edge.showsErrors() || reportsErrorsBeforeUse(edge) ? Rank.STANDBY_WITH_ERRORS : Rank.STANDBY;
     }
 
     private static Rank rankOfEdgeNotInUse(Target edge) {

@@ -309,7 +309,8 @@ final class GoalMoves {
         }
         // With one answer, any gain moves all users.
         int own = situation.oneAnswer() ? 0 : to.configuredBp();
-        return worseForDisplaced(to) ? own : trustedBp(to);
+        int most = worseForDisplaced(to) ? own : trustedBp(to);
+        return SignalGate.errors(to).isPresent() ? Math.min(most, to.heldBp() + strandedBp(to)) : most;
     }
 
     /** Whether users are away from a target, and this one has more errors than one that would give it users. */
@@ -324,23 +325,25 @@ final class GoalMoves {
 
     /** Why signals keep a target in use from getting more users. */
     private Optional<String> signal(Target to) {
-        return SignalGate.holds(to).filter(why -> !takesStranded(to));
+        return SignalGate.holds(to).filter(why -> strandedBp(to) == 0);
     }
 
     /**
-     * Whether users are on an origin or a standby although no target has failed, as after a drill. They leave whatever the signals
-     * say: the same signals may have stopped the drill. But without its demand, the target may have no room for them.
+     * The users whom a target takes although signals hold it: those on an origin or a standby while no target has failed, as after
+     * a drill that the same signals stopped. Without a value for its demand, it may have no room for them. Users of a standby go to reported
+     * errors only if that halves theirs.
      */
-    private boolean takesStranded(Target to) {
-        RegionId region = to.region();
-        // A standby keeps the users of a full CDN rather than give them to errors.
-        boolean overflow = to.heldBp() >= to.configuredBp()
-                && SignalGate.errors(to).isPresent()
-                && !situation.originStandsIn(region);
-        return !overflow
-                && !SignalGate.limitUnknown(to)
-                && situation.probed(region).allMatch(target -> target.weight() == 0 || target.in())
-                && situation.targets(region).anyMatch(Target::standsIn);
+    private int strandedBp(Target to) {
+        if (SignalGate.limitUnknown(to)
+                || situation.probed(to.region()).anyMatch(other -> other.weight() > 0 && !other.in())) {
+            return 0;
+        }
+        return situation
+                .targets(to.region())
+                .filter(from -> from.standsIn()
+                        && (!from.edge() || SignalGate.holdsMove(from, to).isEmpty()))
+                .mapToInt(from -> from.heldBp() - from.warmBp())
+                .sum();
     }
 
     // ---- returns

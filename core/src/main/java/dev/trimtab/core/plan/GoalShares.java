@@ -1,8 +1,6 @@
 package dev.trimtab.core.plan;
 
 import dev.trimtab.core.health.Verdict;
-import dev.trimtab.core.intervention.Intervention;
-import dev.trimtab.core.intervention.Interventions;
 import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.name.Shares;
@@ -53,10 +51,7 @@ record GoalShares(Situation situation, Plan plan, boolean limited, boolean enoug
 
     /** As if every target worked and none was drained. */
     static GoalShares repaired(Situation situation, Plan base) {
-        Interventions others = new Interventions(situation.interventions().active().stream()
-                .filter(one -> !(one instanceof Intervention.Drain))
-                .toList());
-        return of(situation, situation.assuming(any -> true, any -> true).with(others), base, Refused.NOTHING);
+        return of(situation, situation.repaired(), base, Refused.NOTHING);
     }
 
     private static GoalShares of(Situation situation, Situation as, Plan base, Refused kept) {
@@ -194,9 +189,30 @@ record GoalShares(Situation situation, Plan plan, boolean limited, boolean enoug
         return Shares.WHOLE - shares.values().stream().mapToInt(bp -> bp).sum();
     }
 
+    /** The order in which targets give up users. */
+    private enum Source {
+        FULL_EDGE,
+        ORIGIN,
+        DOUBTFUL_STANDBY,
+        STANDBY,
+        IN_USE;
+
+        static Source of(Target from) {
+            if (from.weight() > 0) {
+                return IN_USE;
+            }
+            if (!from.edge()) {
+                return ORIGIN;
+            }
+            boolean doubtful = from.state() instanceof TargetState.Eased
+                    || from.showsErrors()
+                    || SignalGate.errors(from).isPresent();
+            return doubtful ? DOUBTFUL_STANDBY : STANDBY;
+        }
+    }
+
     /**
-     * Moves users towards the goal, as far as targets may gain them. Those on an edge above its capacity go first, or
-     * else those on an origin, or else those on a standby.
+     * Moves users towards the goal, as far as targets may gain them.
      *
      * @param part how many users of a region may move at most
      * @param most the largest share that a target may get; 0 when it may gain nothing
@@ -212,24 +228,25 @@ record GoalShares(Situation situation, Plan plan, boolean limited, boolean enoug
                     .filter(cdn -> held.of(cdn) > plan.in(region).of(cdn))
                     .toList();
             TreeMap<CdnId, Long> gains = new TreeMap<>();
-            TreeMap<CdnId, Long> first = new TreeMap<>();
-            TreeMap<CdnId, Long> others = new TreeMap<>();
+            TreeMap<Source, TreeMap<CdnId, Long>> surplus = new TreeMap<>();
             situation.targets(region).forEach(target -> {
                 CdnId cdn = target.cdn();
                 int wanted = target.shareIn(plan);
                 gains.put(cdn, Math.max(0L, Math.min(wanted, most.applyAsInt(target)) - held.of(cdn)));
                 if (held.of(cdn) > wanted && leave.test(target)) {
-                    boolean standIn = target.weight() == 0 && !(target.edge() && situation.originStandsIn(region));
-                    boolean goesFirst = full.isEmpty() ? standIn : full.contains(cdn);
-                    (goesFirst ? first : others).put(cdn, (long) held.of(cdn) - wanted);
+                    surplus.computeIfAbsent(
+                                    full.contains(cdn) ? Source.FULL_EDGE : Source.of(target), any -> new TreeMap<>())
+                            .put(cdn, (long) held.of(cdn) - wanted);
                 }
             });
-            int moved = Math.min(part, Math.min(sum(gains), sum(first) + sum(others)));
-            int early = Math.min(moved, sum(first));
             TreeMap<CdnId, Integer> next = new TreeMap<>(held.bp());
+            int moved = 0;
+            for (TreeMap<CdnId, Long> group : surplus.values()) {
+                int leaving = Math.min(sum(group), Math.min(part, sum(gains)) - moved);
+                Shares.apportion(leaving, group).forEach((cdn, bp) -> next.merge(cdn, -bp, Integer::sum));
+                moved += leaving;
+            }
             Shares.apportion(moved, gains).forEach((cdn, bp) -> next.merge(cdn, bp, Integer::sum));
-            Shares.apportion(early, first).forEach((cdn, bp) -> next.merge(cdn, -bp, Integer::sum));
-            Shares.apportion(moved - early, others).forEach((cdn, bp) -> next.merge(cdn, -bp, Integer::sum));
             shares.put(region, new Shares(next));
         });
         return new Plan(base.name(), shares);

@@ -38,6 +38,7 @@ public final class Planner {
 
     private static final Set<Why> CAN_WAIT = Set.of(Why.RELIEF, Why.REBALANCE, Why.RETURN);
 
+    /** With the shares that are really published. */
     private final Situation given;
     /** In which each region has one answer, where a provider can only hold one. */
     private final Situation situation;
@@ -239,17 +240,14 @@ public final class Planner {
         }
         Optional<Proposal> proposed = switch (why) {
             case FIRST -> first(refused);
-            case FAILOVER ->
-                leave(why, refused, Departures::failovers).or(() -> oneAnswer(why, refused, Target::unhealthy));
-            case OPERATOR -> operators(refused).or(() -> oneAnswer(why, refused, Target::drained));
+            case FAILOVER -> leave(why, refused, Departures::failovers);
+            case OPERATOR -> operators(refused);
             case RELIEF -> leave(why, refused, Departures::reliefs);
             case REBALANCE ->
-                given.current().equals(situation.current())
-                        ? towardsGoal.rebalanced(refused).or(() -> intoDefault(refused))
-                        : oneAnswer(why, refused, any -> true);
+                towardsGoal.rebalanced(refused).or(() -> splitByPin() ? endOfSplit(refused) : intoDefault(refused));
             case RETURN -> towardsGoal.returned(refused);
         };
-        return given.current().equals(situation.current()) ? proposed : proposed.map(this::fromPublishedShares);
+        return splitByPin() ? proposed.map(this::fromPublishedShares) : proposed;
     }
 
     /** What limits the last proposal, or why there is none, by region. */
@@ -339,7 +337,7 @@ public final class Planner {
             if (!situation.pinned(region)) {
                 departures.apply(new Departures(situation, region, refused)).forEach(departure -> {
                     departure.stays().ifPresent(text -> note(region, text));
-                    leaving.add(departure.users());
+                    leaving.add(splitByPin() ? joiningOthers(departure.users()) : departure.users());
                 });
             }
         }
@@ -361,7 +359,7 @@ public final class Planner {
                         why,
                         allocation,
                         allocation.moveWithRoom(
-                                leaving,
+                                why == Why.FAILOVER ? allocation.warmestFirst(leaving) : leaving,
                                 full -> refused.refuses(full)
                                         ? List.of()
                                         : Departures.insteadOf(full, refused, recovered)));
@@ -555,20 +553,50 @@ public final class Planner {
                 .map(moves -> moves.withEarly(drained.map(Proposal::early).orElse(Set.of())));
     }
 
-    /**
-     * Ends the split that a pin has left, where a provider holds one answer: all users go to the target that most of them have.
-     * Empty without such a split.
-     *
-     * @param leaves the targets that users leave for this reason; regions without users on one of them stay as they are
-     */
-    private Optional<Proposal> oneAnswer(Why why, Refused refused, Predicate<Target> leaves) {
-        Plan held = given.published();
-        TreeMap<RegionId, Shares> answers = new TreeMap<>(situation.published().shares());
-        answers.replaceAll((region, one) -> !refused.regions().contains(region)
-                        && given.targets(region).anyMatch(from -> from.heldBp() > 0 && leaves.test(from))
-                ? one
-                : held.in(region));
-        return Proposal.of(situation, why, held, new Plan(held.name(), answers), false);
+    // ---- the split that a pin leaves where a provider holds one answer
+
+    /** Whether a pin has left a split although a provider holds one answer. */
+    private boolean splitByPin() {
+        return !given.current().equals(situation.current());
+    }
+
+    /** A healthy edge with most users of such a split keeps them, and takes the others. */
+    private Allocation.Users joiningOthers(Allocation.Users users) {
+        Predicate<CdnId> keeps = cdn -> {
+            Target to = given.target(users.region(), cdn);
+            return to.edge() && to.healthy() && 2 * to.heldBp() >= Shares.WHOLE;
+        };
+        return users.toward(Stream.of(keeps.negate(), keeps)
+                .flatMap(excluded -> Allocation.without(users.to(), excluded).stream())
+                .toList());
+    }
+
+    /** If nothing else moves the users of such a split, its largest target gets all of them as soon as that does them no harm. */
+    private Optional<Proposal> endOfSplit(Refused refused) {
+        Plan split = given.published();
+        Plan oneAnswer = situation.published();
+        Plan plan = split;
+        for (Target to : given.allTargets()) {
+            if (to.shareIn(oneAnswer) > to.heldBp() && to.usable() && !to.drained() && !refused.refuses(to)) {
+                Plan all = plan.with(to.region(), oneAnswer.in(to.region()));
+                Optional<String> waits = limits.fit(split, all, situation.use())
+                        .by()
+                        .map(limit -> "of the " + limit)
+                        .or(() -> worseThanRestOfSplit(to));
+                waits.ifPresent(why -> note(to.region(), to + " gets no more users because " + why));
+                plan = waits.isEmpty() ? all : plan;
+            }
+        }
+        return Proposal.of(situation, Why.REBALANCE, split, plan, false);
+    }
+
+    private Optional<String> worseThanRestOfSplit(Target to) {
+        return given.probed(to.region())
+                .filter(from -> from.heldBp() > 0 && !from.cdn().equals(to.cdn()))
+                .flatMap(from -> TargetComparison.hasMoreErrors(to.verdict(), from.verdict())
+                        ? Stream.of("it has more errors than " + from)
+                        : SignalGate.holdsMove(from, to).stream())
+                .findFirst();
     }
 
     /** The same moves, starting from a pin's split shares that are still published. Regions without moves keep these. */

@@ -165,9 +165,7 @@ record RemovedCdns(Situation situation, CapacityLimits limits, BiConsumer<Region
     }
 
     private boolean overloads(Plan without) {
-        return limits.fit(situation.published(), without, CapacityLimits.Use.DIRECT)
-                        .part()
-                < 1;
+        return limits.overloads(situation.published(), without);
     }
 
     private boolean toSorryPage(Plan without) {
@@ -226,9 +224,14 @@ record RemovedCdns(Situation situation, CapacityLimits limits, BiConsumer<Region
         boolean gatesMayOpen = situation.gates().values().stream()
                 .noneMatch(gate -> gate instanceof OriginGate.Closed closed
                         && closed.refusal().isPresent());
-        return trouble
-                && GoalShares.repaired(gatesMayOpen ? situation.withOpenGates() : situation, without)
-                        .enough();
+        Situation open = gatesMayOpen ? situation.withOpenGates() : situation;
+        return trouble && (GoalShares.repaired(open, without).enough() || overloadEndsWithFaults(open, without));
+    }
+
+    /** Also counts the room on CDNs whose contract ends, which {@link GoalShares} leaves out. */
+    private boolean overloadEndsWithFaults(Situation open, Plan without) {
+        RemovedCdns later = new RemovedCdns(open.repaired(), limits, notes);
+        return overloads(without) && !overloads(later.emptied(Refused.NOTHING));
     }
 
     private void noteWait(RegionId region, String until) {

@@ -54,11 +54,14 @@ final class SignalGate {
                 : Stream.empty();
     }
 
-    /** Why a partial move waits: by its signal, the destination has too many errors, and more than half as many as the source. */
-    static Optional<String> holdsRelief(Target from, Target to) {
-        double left =
-                Math.max(errorRatio(from), from.verdict().evidence().fresh().ratio());
-        return errors(to).filter(any -> 2 * errorRatio(to) > left);
+    /** Why users stay where they are: by its signal, the destination has too many errors, and more than half as many as the source. */
+    static Optional<String> holdsMove(Target from, Target to) {
+        return errors(to).filter(any -> 2 * errorRatio(to) > failingPart(from));
+    }
+
+    /** The part of its requests that fail, by its signal or its newest probes, whichever is worse. */
+    static double failingPart(Target target) {
+        return Math.max(errorRatio(target), target.verdict().evidence().fresh().ratio());
     }
 
     private static double errorRatio(Target target) {

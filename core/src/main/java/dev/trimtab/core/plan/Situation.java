@@ -140,8 +140,8 @@ public record Situation(
     }
 
     /**
-     * After a pin, a provider that holds one answer gives another one than the others. The working target with the largest share
-     * wins, then one in use, then the one with the largest weight.
+     * Where a provider holds one answer, a split that a pin has left is planned as if all users were on one of its targets: one
+     * that they must leave, or else the largest. The usual moves then choose where they go.
      */
     Situation withOneAnswer() {
         if (!oneAnswer() || current.isEmpty()) {
@@ -152,11 +152,14 @@ public record Situation(
         shares.replaceAll((region, held) -> !regions.contains(region) || pinned(region)
                 ? held
                 : targets(region)
-                        .filter(target -> target.heldBp() > 0 && !target.drained() && target.usable())
-                        .max(Comparator.comparingInt(Target::heldBp)
+                        .filter(target -> target.heldBp() > 0)
+                        .max(Comparator.comparing(Target::unhealthy)
+                                .thenComparing(Target::drained)
+                                .thenComparing(Target::sorryPage)
+                                .thenComparingInt(Target::heldBp)
                                 .thenComparing(Target::in)
                                 .thenComparingInt(Target::weight))
-                        .map(largest -> Shares.inProportion(Map.of(largest.cdn(), 1L)))
+                        .map(one -> Shares.inProportion(Map.of(one.cdn(), 1L)))
                         .orElse(held));
         return shares.equals(plan.shares()) ? this : after(new Plan(plan.name(), shares, plan.reasons()));
     }
@@ -170,6 +173,14 @@ public record Situation(
                 targetStates,
                 new TreeMap<>(),
                 now);
+    }
+
+    /** A copy in which every target works and none is drained. */
+    Situation repaired() {
+        Interventions others = new Interventions(interventions.active().stream()
+                .filter(one -> !(one instanceof Intervention.Drain))
+                .toList());
+        return assuming(any -> true, any -> true).with(others);
     }
 
     /** A copy in which some targets count as healthy, and some have their users back. */

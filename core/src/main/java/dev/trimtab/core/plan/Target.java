@@ -136,6 +136,11 @@ record Target(Situation situation, RegionId region, CdnId cdn) {
                         .equals(Set.of(Verdict.State.UNKNOWN, Verdict.State.UNHEALTHY));
     }
 
+    /** Whether its verdict or one network says that part of the requests fail. */
+    boolean showsErrors() {
+        return (is(Verdict.State.DEGRADED) && !returns().withoutErrors()) || downIn().isPresent();
+    }
+
     /** A network in which it is down for all agents. */
     Optional<Network> downIn() {
         TreeMap<Network, Boolean> down = new TreeMap<>();

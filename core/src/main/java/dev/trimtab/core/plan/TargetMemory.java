@@ -149,7 +149,7 @@ public final class TargetMemory {
         StateWithRelapses counted = standing.afterFault()
                 ? standing.with(standing.relapses().afterAbsence(away, now).back(now))
                 : standing;
-        boolean begun = steps || target.returning() || target.returns().over(left);
+        boolean begun = steps || target.returning() || (target.returns().over(left) && !standbyAwaitsReturn(target));
         if (begun && !situation.pinned(target.region()) && target.usable() && complete(target)) {
             return counted.with(new TargetState.In());
         }
@@ -180,6 +180,15 @@ public final class TargetMemory {
                 target.rested() && (moves.begins() || !target.returns().asksFirst());
             case FIRST, FAILOVER, OPERATOR -> false;
         };
+    }
+
+    /** A standby in use takes the users of an origin. After its fault, that must wait for what holds other returns. */
+    private boolean standbyAwaitsReturn(Target target) {
+        return target.edge()
+                && target.weight() == 0
+                && target.standing().afterFault()
+                && situation.originStandsIn(target.region())
+                && (target.returns().asksFirst() || !target.returns().open());
     }
 
     private boolean onlyForLatency(Target to) {

@@ -1744,6 +1744,250 @@ class ExpectedSharesTest {
                 """)).containsOnlyKeys("b");
     }
 
+    @Test
+    void after_a_pin_the_one_answer_is_a_cdn_with_capacity_for_all() {
+        assertThat(lastShares("""
+                edge a weight=100
+                edge b capacity=80%
+                edge c
+                provider dns1 powerdns
+                provider dns2 rfc2136
+                1m pin p1 * b=70%,c=30% until 5m
+                2m fail a 100% *
+                end 6m
+                """)).containsOnlyKeys("c");
+    }
+
+    @Test
+    void after_a_pin_the_split_stays_while_its_largest_cdn_reports_errors() {
+        assertThat(lastShares("""
+                edge a weight=100
+                edge b
+                provider dns1 powerdns
+                provider dns2 rfc2136
+                1m pin p1 * a=70%,b=30% until 5m
+                2m signal a 10%
+                end 15m
+                """)).containsEntry("b", 3_000);
+    }
+
+    @Test
+    void after_a_pin_users_stay_on_a_standby_while_the_cdn_reports_errors() {
+        assertThat(lastShares("""
+                edge a weight=100
+                edge b
+                1m signal a 10%
+                2m pin p1 * a=50%,b=50% until 5m
+                end 15m
+                """)).containsEntry("b", 5_000);
+    }
+
+    @Test
+    void a_failover_prefers_the_standby_without_reported_errors() {
+        assertThat(lastShares("""
+                edge a weight=100
+                edge s standby=1%
+                edge t standby=1%
+                1m signal s 10%
+                2m fail a 100% *
+                end 4m
+                """)).containsEntry("t", 9_900);
+    }
+
+    @Test
+    void users_of_a_standby_with_errors_wait_for_their_return_on_another_one() {
+        assertThat(lastShares("""
+                edge a weight=100
+                edge s
+                edge t
+                1m fail a 100% *
+                3m fail a 0% *
+                3m fail s 12% *
+                end 25m
+                """)).containsOnlyKeys("a", "t");
+    }
+
+    @Test
+    void users_of_a_removed_cdn_wait_for_an_ending_one_instead_of_overloading_a_third() {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=20
+                edge c weight=50 capacity=60%
+                10s ending a
+                1m fail a 100% *
+                2m remove b
+                end 5m
+                """)).containsEntry("c", 6_000);
+    }
+
+    @Test
+    void after_a_pin_with_one_answer_users_leave_a_dead_cdn_as_in_any_failover() {
+        assertThat(lastShares("""
+                edge a weight=100
+                edge b
+                origin o capacity=20%
+                provider dns1 powerdns
+                provider dns2 rfc2136
+                1m pin p1 * a=90%,o=10% until 5m
+                2m fail a 100% *
+                end 6m
+                """)).containsOnlyKeys("b");
+    }
+
+    @Test
+    void after_a_pin_with_one_answer_users_leave_the_origin() {
+        assertThat(lastShares("""
+                edge a weight=100
+                origin o capacity=100%
+                provider dns1 powerdns
+                provider dns2 rfc2136
+                1m pin p1 * a=40%,o=60% until 5m
+                end 6m
+                """)).containsOnlyKeys("a");
+    }
+
+    @Test
+    void after_a_pin_only_users_of_the_origin_go_to_reported_errors() {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50
+                origin o capacity=20%
+                1m pin p1 * a=5%,b=90%,o=5% until 5m
+                2m signal a 40%
+                end 15m
+                """)).isEqualTo(Map.of("a", 1_000, "b", 9_000));
+    }
+
+    @Test
+    void a_failover_prefers_the_standby_with_fewer_reported_errors() {
+        assertThat(lastShares("""
+                edge a weight=100
+                edge s
+                edge t
+                1m signal s 50%
+                1m signal t 6%
+                2m fail a 100% *
+                end 4m
+                """)).containsOnlyKeys("t");
+    }
+
+    @Test
+    void a_return_empties_the_standby_with_errors_first() {
+        assertThat(lastShares("""
+                edge a weight=100
+                edge b
+                edge c capacity=30%
+                1m fail a 100% *
+                3m fail a 0% *
+                20m fail b 15% *
+                end 62m
+                """)).containsOnlyKeys("a", "c");
+    }
+
+    @Test
+    void a_failover_takes_the_warm_standby_if_the_origin_cannot_fill_the_cold_one() {
+        assertThat(lastShares("""
+                edge a weight=100 warm=98% cold=10%
+                edge b warm=95% cold=10%
+                edge c standby=5% warm=95% cold=10%
+                origin o capacity=30%
+                5m fail a 100% *
+                end 6m
+                """)).containsOnlyKeys("c");
+    }
+
+    @Test
+    void after_a_pin_a_few_reported_errors_keep_no_users_on_many() {
+        assertThat(lastShares("""
+                provider dns1 powerdns
+                provider dns2 rfc2136
+                edge a weight=100
+                edge b
+                1m pin p * a=60%,b=40% until 15m
+                2m signal a 3%
+                2m signal b 25%
+                3m fail b 25% *
+                end 16m
+                """)).containsOnlyKeys("a");
+    }
+
+    @Test
+    void after_a_pin_the_healthy_majority_takes_the_users_of_a_dead_cdn() {
+        assertThat(lastShares("""
+                provider dns1 powerdns
+                provider dns2 rfc2136
+                edge a weight=100
+                edge b
+                edge c
+                1m pin p * b=90%,c=10% until 15m
+                2m fail a 12% *
+                13m fail c 100% *
+                end 16m
+                """)).containsOnlyKeys("b");
+    }
+
+    @Test
+    void after_a_pin_the_split_stays_while_its_largest_cdn_fails_more_probes() {
+        assertThat(lastShares("""
+                provider dns1 powerdns
+                provider dns2 rfc2136
+                edge a weight=100
+                edge b
+                1m pin p * a=60%,b=40% until 15m
+                2m fail a 15% *
+                end 20m
+                """)).containsEntry("b", 4_000);
+    }
+
+    @Test
+    void a_signal_starts_no_move_to_another_standby() {
+        assertThat(lastShares("""
+                edge a weight=100
+                edge b
+                edge c
+                1m signal b 3%
+                2m fail c 100% *
+                4m fail c 0% *
+                15m fail a 100% *
+                32m signal b 0%
+                end 35m
+                """)).containsOnlyKeys("b");
+    }
+
+    @Test
+    void with_manual_failback_a_recovered_standby_takes_no_users_without_approval() {
+        assertThat(lastShares("""
+                settings default failback=manual
+                edge a weight=100
+                edge b
+                origin o capacity=100%
+                1m fail a 100% *
+                2m fail b 100% *
+                4m fail a 0% *
+                8m fail b 0% *
+                end 45m
+                """)).doesNotContainKey("b");
+    }
+
+    @Test
+    void a_failover_that_waits_for_the_provider_makes_room_when_demand_rises_meanwhile() {
+        assertThat(Judge.run(CaseText.read("""
+                region default 75%
+                region fr 25%
+                edge a weight=30 capacity=30%
+                edge b weight=70
+                1m demand 60%
+                5m api dns1 fails
+                5m fail b 100% fr
+                5m15s demand 100%
+                5m25s api dns1 works
+                end 6m30s
+                """)).shares())
+                .filteredOn(answer -> answer.region().equals("default"))
+                .last()
+                .satisfies(answer -> assertThat(answer.bp()).containsEntry("a", 600));
+    }
+
     private static String alarms(String text) {
         return Judge.run(CaseText.read("region default 100%\n" + text)).alarms().toString();
     }
