@@ -515,7 +515,10 @@ final class Departures {
                         .filter(to -> alternative(ending, to) && to.outlasts(ending))
                         .flatMap(to -> SignalGate.holds(to).stream())
                         .findFirst()
-                        .orElse("no CDN that ends later is healthy and ready for users");
+                        .orElse(
+                                returnEmptiesOrigin()
+                                        ? "users of the origin return first"
+                                        : "no CDN that ends later is healthy and ready for users");
     }
 
     /** Whether a target may take users of a CDN whose contract ends. Until its last day, there is time to wait for a healthy one. */
@@ -523,7 +526,17 @@ final class Departures {
         boolean ready = to.returns().clean()
                 && situation.reached(to.returns().probedEnoughAt())
                 && SignalGate.holds(to).isEmpty();
-        return to.outlasts(ending) && (ready || ending.lastDayBegun());
+        return to.outlasts(ending) && ((ready && !returnEmptiesOrigin()) || ending.lastDayBegun());
+    }
+
+    /** Whether users are returning from an origin. Each partial move would put off their next step. */
+    private boolean returnEmptiesOrigin() {
+        return situation.originStandsIn(region)
+                && targets()
+                        .anyMatch(to -> to.returning()
+                                && !to.ending()
+                                && to.returns().expected()
+                                && to.returns().open());
     }
 
     /**

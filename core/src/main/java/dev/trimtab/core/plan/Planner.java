@@ -575,12 +575,15 @@ public final class Planner {
     private Optional<Proposal> endOfSplit(Refused refused) {
         Plan split = given.published();
         Plan oneAnswer = situation.published();
+        // If no target can ever serve all users, the providers would differ for ever.
+        boolean roomAfterFaults = GoalShares.repaired(situation, oneAnswer).enough();
         Plan plan = split;
         for (Target to : given.allTargets()) {
             if (to.shareIn(oneAnswer) > to.heldBp() && to.usable() && !to.drained() && !refused.refuses(to)) {
                 Plan all = plan.with(to.region(), oneAnswer.in(to.region()));
                 Optional<String> waits = limits.fit(split, all, situation.use())
                         .by()
+                        .filter(any -> roomAfterFaults)
                         .map(limit -> "of the " + limit)
                         .or(() -> worseThanRestOfSplit(to));
                 waits.ifPresent(why -> note(to.region(), to + " gets no more users because " + why));

@@ -1988,6 +1988,32 @@ class ExpectedSharesTest {
                 .satisfies(answer -> assertThat(answer.bp()).containsEntry("a", 600));
     }
 
+    @Test
+    void after_a_pin_the_split_ends_even_if_no_cdn_can_ever_serve_all() {
+        assertThat(lastShares("""
+                edge a weight=100 capacity=80%
+                edge b capacity=80%
+                provider dns1 powerdns
+                provider dns2 rfc2136
+                1m pin p1 * a=70%,b=30% until 5m
+                end 8m
+                """)).containsOnlyKeys("a");
+    }
+
+    @Test
+    void users_of_the_origin_return_before_those_of_an_ending_cdn_move() {
+        assertThat(lastShares("""
+                settings fast
+                edge a weight=50
+                edge b weight=50 capacity=60%
+                origin o capacity=100%
+                1m fail a 100% *
+                2m fail a 0% *
+                3m ending b
+                end 6m10s
+                """)).doesNotContainKey("o");
+    }
+
     private static String alarms(String text) {
         return Judge.run(CaseText.read("region default 100%\n" + text)).alarms().toString();
     }
