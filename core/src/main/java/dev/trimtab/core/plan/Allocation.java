@@ -156,7 +156,9 @@ final class Allocation {
         List<Users> left = move(all);
         if (!situation.oneAnswer()) {
             for (CapacityLimits.Limit limit : List.copyOf(full)) {
-                Stream<Target> own = situation.regions().stream().map(region -> situation.target(region, limit.cdn()));
+                Stream<Target> own = situation.regions().stream()
+                        .filter(limit.regions()::contains)
+                        .map(region -> situation.target(region, limit.cdn()));
                 left = makeRoom(left, limit, own.map(from -> usersOf(from, others.apply(from))));
                 if (limit.origin() && !left.isEmpty()) {
                     left = makeRoom(left, limit, toBetterCaches(limit, others));
