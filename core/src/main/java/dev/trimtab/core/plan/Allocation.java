@@ -175,10 +175,10 @@ final class Allocation {
     List<Users> warmestFirst(List<Users> all) {
         List<Users> best = all;
         for (CapacityLimits.Limit origin : limits.ofOrigins()) {
-            int staying = unservedBp(best);
             List<Users> sorted =
                     all.stream().map(users -> byMisses(users, origin)).toList();
-            if (staying > 0 && !sorted.equals(best) && unservedBp(sorted) <= Math.max(0, staying - GoalMoves.MORE_BP)) {
+            int staying = sorted.equals(best) ? 0 : unservedBp(best);
+            if (staying > 0 && unservedBp(sorted) <= Math.max(0, staying - GoalMoves.MORE_BP)) {
                 best = sorted;
             }
         }

@@ -496,10 +496,7 @@ final class Departures {
     }
 
     private static boolean degradedStandby(Target from) {
-        return from.edge()
-                && from.weight() == 0
-                && from.is(Verdict.State.DEGRADED)
-                && !from.verdict().slowOnly();
+        return from.standby() && from.failsPartly();
     }
 
     private Optional<String> heldBySignal(Target from, Predicate<Target> better) {
@@ -626,8 +623,7 @@ final class Departures {
 
     /** Whether a target may take part of another one's share. An origin takes only users with errors, and needs a weight for those of an edge. */
     private static boolean alternative(Target from, Target to) {
-        boolean errors = from.is(Verdict.State.DEGRADED) && !from.verdict().slowOnly();
-        boolean suitable = to.edge() || (errors && !to.sorryPage() && (to.weight() > 0 || !from.edge()));
+        boolean suitable = to.edge() || (from.failsPartly() && !to.sorryPage() && (to.weight() > 0 || !from.edge()));
         return !to.equals(from) && suitable && to.usable() && to.returns().mayRelieve(from);
     }
 

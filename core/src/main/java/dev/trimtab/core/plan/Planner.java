@@ -1,7 +1,6 @@
 package dev.trimtab.core.plan;
 
 import dev.trimtab.core.gate.OriginGate;
-import dev.trimtab.core.health.Verdict;
 import dev.trimtab.core.intervention.Intervention;
 import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.RegionId;
@@ -38,8 +37,7 @@ public final class Planner {
 
     private static final Set<Why> CAN_WAIT = Set.of(Why.RELIEF, Why.REBALANCE, Why.RETURN);
 
-    /** With the shares that are really published. */
-    private final Situation given;
+    private final Optional<PinSplit> split;
     /** In which each region has one answer, where a provider can only hold one. */
     private final Situation situation;
 
@@ -49,8 +47,8 @@ public final class Planner {
     private final SortedMap<RegionId, List<String>> notes = new TreeMap<>();
 
     public Planner(Situation given) {
-        this.given = given;
-        this.situation = given.withOneAnswer();
+        this.split = PinSplit.of(given);
+        this.situation = split.map(PinSplit::situation).orElse(given);
         this.limits = situation.limits();
         this.towardsGoal = new GoalMoves(situation, limits, this::note);
         this.removed = new RemovedCdns(situation, limits, this::note);
@@ -198,11 +196,7 @@ public final class Planner {
     /** Whether a gate is opening while users still get errors. The verdict on a partial fault changes faster than a gate opens. */
     private static boolean keepsOpening(Situation situation, Target origin) {
         return situation.gates().get(origin.cdn()) instanceof OriginGate.Opening
-                && situation
-                        .probed(origin.region())
-                        .anyMatch(from -> from.heldBp() > 0
-                                && from.is(Verdict.State.DEGRADED)
-                                && !from.verdict().slowOnly());
+                && situation.probed(origin.region()).anyMatch(from -> from.heldBp() > 0 && from.failsPartly());
     }
 
     /**
@@ -244,10 +238,12 @@ public final class Planner {
             case OPERATOR -> operators(refused);
             case RELIEF -> leave(why, refused, Departures::reliefs);
             case REBALANCE ->
-                towardsGoal.rebalanced(refused).or(() -> splitByPin() ? endOfSplit(refused) : intoDefault(refused));
+                towardsGoal
+                        .rebalanced(refused)
+                        .or(() -> split.isPresent() ? split.get().end(refused, this::note) : intoDefault(refused));
             case RETURN -> towardsGoal.returned(refused);
         };
-        return splitByPin() ? proposed.map(this::fromPublishedShares) : proposed;
+        return split.isPresent() ? proposed.map(split.get()::fromPublishedShares) : proposed;
     }
 
     /** What limits the last proposal, or why there is none, by region. */
@@ -337,7 +333,7 @@ public final class Planner {
             if (!situation.pinned(region)) {
                 departures.apply(new Departures(situation, region, refused)).forEach(departure -> {
                     departure.stays().ifPresent(text -> note(region, text));
-                    leaving.add(splitByPin() ? joiningOthers(departure.users()) : departure.users());
+                    leaving.add(split.isPresent() ? split.get().joiningOthers(departure.users()) : departure.users());
                 });
             }
         }
@@ -551,68 +547,5 @@ public final class Planner {
         }
         return Proposal.of(situation, Why.OPERATOR, base, new Plan(base.name(), shares), false)
                 .map(moves -> moves.withEarly(drained.map(Proposal::early).orElse(Set.of())));
-    }
-
-    // ---- the split that a pin leaves where a provider holds one answer
-
-    /** Whether a pin has left a split although a provider holds one answer. */
-    private boolean splitByPin() {
-        return !given.current().equals(situation.current());
-    }
-
-    /** A healthy edge with most users of such a split keeps them, and takes the others. */
-    private Allocation.Users joiningOthers(Allocation.Users users) {
-        Predicate<CdnId> keeps = cdn -> {
-            Target to = given.target(users.region(), cdn);
-            return to.edge() && to.healthy() && 2 * to.heldBp() >= Shares.WHOLE;
-        };
-        return users.toward(Stream.of(keeps.negate(), keeps)
-                .flatMap(excluded -> Allocation.without(users.to(), excluded).stream())
-                .toList());
-    }
-
-    /** If nothing else moves the users of such a split, its largest target gets all of them as soon as that does them no harm. */
-    private Optional<Proposal> endOfSplit(Refused refused) {
-        Plan split = given.published();
-        Plan oneAnswer = situation.published();
-        // If no target can ever serve all users, the providers would differ for ever.
-        boolean roomAfterFaults = GoalShares.repaired(situation, oneAnswer).enough();
-        Plan plan = split;
-        for (Target to : given.allTargets()) {
-            if (to.shareIn(oneAnswer) > to.heldBp() && to.usable() && !to.drained() && !refused.refuses(to)) {
-                Plan all = plan.with(to.region(), oneAnswer.in(to.region()));
-                Optional<String> waits = limits.fit(split, all, situation.use())
-                        .by()
-                        .filter(any -> roomAfterFaults)
-                        .map(limit -> "of the " + limit)
-                        .or(() -> worseThanRestOfSplit(to));
-                waits.ifPresent(why -> note(to.region(), to + " gets no more users because " + why));
-                plan = waits.isEmpty() ? all : plan;
-            }
-        }
-        return Proposal.of(situation, Why.REBALANCE, split, plan, false);
-    }
-
-    private Optional<String> worseThanRestOfSplit(Target to) {
-        return given.probed(to.region())
-                .filter(from -> from.heldBp() > 0 && !from.cdn().equals(to.cdn()))
-                .flatMap(from -> TargetComparison.hasMoreErrors(to.verdict(), from.verdict())
-                        ? Stream.of("it has more errors than " + from)
-                        : SignalGate.holdsMove(from, to).stream())
-                .findFirst();
-    }
-
-    /** The same moves, starting from a pin's split shares that are still published. Regions without moves keep these. */
-    private Proposal fromPublishedShares(Proposal moves) {
-        Plan base = moves.base().orElseThrow();
-        Plan plan = moves.plan();
-        for (RegionId region : situation.regions()) {
-            Shares split = given.published().in(region);
-            if (given.removed(split).isEmpty()) {
-                base = base.with(region, split);
-                plan = moves.regions().contains(region) ? plan : plan.with(region, split);
-            }
-        }
-        return new Proposal(moves.why(), Optional.of(base), plan, moves.begins(), moves.early());
     }
 }

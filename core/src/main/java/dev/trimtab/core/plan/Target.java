@@ -30,6 +30,11 @@ record Target(Situation situation, RegionId region, CdnId cdn) {
         return spec().kind() == CdnKind.EDGE;
     }
 
+    /** Whether it is an edge without weight in this region. */
+    boolean standby() {
+        return edge() && weight() == 0;
+    }
+
     boolean sorryPage() {
         return spec().kind() == CdnKind.STATIC;
     }
@@ -112,6 +117,11 @@ record Target(Situation situation, RegionId region, CdnId cdn) {
 
     boolean unhealthy() {
         return is(Verdict.State.UNHEALTHY);
+    }
+
+    /** Whether it is DEGRADED, and not only slow. */
+    boolean failsPartly() {
+        return is(Verdict.State.DEGRADED) && !verdict().slowOnly();
     }
 
     boolean unhealthyEdge() {

@@ -184,8 +184,7 @@ public final class TargetMemory {
 
     /** A standby in use takes the users of an origin. After its fault, that must wait for what holds other returns. */
     private boolean standbyAwaitsReturn(Target target) {
-        return target.edge()
-                && target.weight() == 0
+        return target.standby()
                 && target.standing().afterFault()
                 && situation.originStandsIn(target.region())
                 && (target.returns().asksFirst() || !target.returns().open());
