@@ -8,6 +8,7 @@ import dev.trimtab.core.name.ProviderId;
 import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.name.SortedArrayMap;
 import dev.trimtab.core.name.SteeredName;
+import dev.trimtab.core.plan.Plan;
 import dev.trimtab.core.port.DnsProvider;
 import dev.trimtab.core.port.Leadership;
 import dev.trimtab.core.port.LoopPorts;
@@ -350,18 +351,22 @@ public final class ControlLoop {
     }
 
     /**
-     * Removes an approval after its plan was written, or when the plan does not wait any more. It must not apply to a
-     * later failure.
+     * Removes an approval after its plan was written, when no plan waits, or when another one is offered. It must not
+     * apply when the same shares are offered again later.
      */
     private void dropApproval(StepInput step, Decision decision) {
-        boolean waits = switch (decision.disposition()) {
-            case HOLD, STAND_BY, AWAIT_APPROVAL -> true;
-            case WRITE, KEEP, RECORD_ONLY -> false;
-        };
-        step.approved().filter(digest -> !waits).ifPresent(digest -> {
+        step.approved().filter(digest -> !waits(decision, digest)).ifPresent(digest -> {
             approvals.remove(step.name().name(), digest);
             queue.add(step.name().name());
         });
+    }
+
+    private static boolean waits(Decision decision, String digest) {
+        return switch (decision.disposition()) {
+            case HOLD, STAND_BY -> true;
+            case AWAIT_APPROVAL -> decision.wanted().map(Plan::digest).equals(Optional.of(digest));
+            case WRITE, KEEP, RECORD_ONLY -> false;
+        };
     }
 
     private void show(Reconciler.Candidate candidate, Reconciler.Result result) {

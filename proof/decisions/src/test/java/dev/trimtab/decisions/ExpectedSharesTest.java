@@ -2014,6 +2014,36 @@ class ExpectedSharesTest {
                 """)).doesNotContainKey("o");
     }
 
+    @Test
+    void an_approval_ends_when_another_plan_is_offered() {
+        assertThat(lastShares("""
+                settings default automation=recommend
+                edge a weight=50
+                edge b weight=50
+                0m approve
+                1m weight a 150
+                2m approve
+                2m weight a 30
+                20m weight a 150
+                end 22m
+                """)).isEqualTo(Map.of("a", 5_000, "b", 5_000));
+    }
+
+    @Test
+    void an_approval_outlasts_a_moment_in_which_all_targets_fail() {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50
+                10s automation recommend
+                1m fail a 100% *
+                2m approve
+                2m freeze f everything until 6m
+                3m fail b 100% *
+                3m15s fail b 0% *
+                end 7m
+                """)).containsOnlyKeys("b");
+    }
+
     private static String alarms(String text) {
         return Judge.run(CaseText.read("region default 100%\n" + text)).alarms().toString();
     }
