@@ -7,6 +7,7 @@ import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.plan.Departures.Recovered;
 import dev.trimtab.core.plan.Planner.Proposal;
 import dev.trimtab.core.plan.Planner.Refused;
+import dev.trimtab.core.spec.SafetyRuleSpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -45,21 +46,41 @@ record RemovedCdns(Situation situation, CapacityLimits limits, BiConsumer<Region
     /** The published shares after these users have left. Every proposal starts from them. */
     Plan emptied(Refused refused) {
         Plan current = situation.published();
-        List<Allocation.Users> all = new ArrayList<>();
-        current.shares()
-                .forEach((region, shares) -> in(region)
-                        .forEach(cdn -> all.add(new Allocation.Users(
-                                region, Optional.of(cdn), shares.of(cdn), destinations(region, refused)))));
-        if (all.isEmpty()) {
+        if (!haveUsers()) {
             return current;
         }
-        Allocation allocation = new Allocation(situation, limits, current);
-        List<Allocation.Users> left =
-                allocation.moveWithRoom(all, full -> Departures.insteadOf(full, refused, Recovered.ALLOWED));
+        // First within the custom rules. Users who do not fit there cannot stay, so the rules do not stop them.
+        List<SafetyRuleSpec> rules = situation.spec().safetyRules().stream()
+                .filter(SafetyRuleSpec::shortens)
+                .toList();
+        Allocation withinRules = new Allocation(situation, limits.and(rules), current);
+        withinRules.moveWithRoom(
+                usersIn(current, refused).stream().map(this::toWorkingTargets).toList(),
+                full -> Departures.insteadOf(full, refused, Recovered.ALLOWED));
+        Allocation allocation = new Allocation(situation, limits, withinRules.plan());
+        List<Allocation.Users> left = allocation.move(usersIn(withinRules.plan(), refused));
+
         // Cold caches load an origin for some time. That is better than a CDN without capacity.
         Allocation direct = allocation.with(CapacityLimits.Use.DIRECT);
         direct.force(direct.move(left), new TreeMap<>());
         return direct.plan();
+    }
+
+    private List<Allocation.Users> usersIn(Plan plan, Refused refused) {
+        List<Allocation.Users> all = new ArrayList<>();
+        plan.shares()
+                .forEach((region, shares) -> situation
+                        .removed(shares)
+                        .forEach(cdn -> all.add(new Allocation.Users(
+                                region, Optional.of(cdn), shares.of(cdn), destinations(region, refused)))));
+        return all;
+    }
+
+    private Allocation.Users toWorkingTargets(Allocation.Users users) {
+        return users.toward(Allocation.without(users.to(), cdn -> {
+            Target to = situation.target(users.region(), cdn);
+            return to.sorryPage() || to.mayStillFail();
+        }));
     }
 
     // ---- where they go

@@ -1569,7 +1569,7 @@ class ExpectedSharesTest {
                 edge c weight=20
                 1m remove a
                 end 2m
-                """)).isEqualTo(Map.of("b", 2_000, "c", 8_000));
+                """)).isEqualTo(Map.of("b", 4_000, "c", 6_000));
     }
 
     @Test
@@ -2027,6 +2027,17 @@ class ExpectedSharesTest {
                 20m weight a 150
                 end 22m
                 """)).isEqualTo(Map.of("a", 5_000, "b", 5_000));
+    }
+
+    @Test
+    void users_of_a_removed_cdn_make_no_target_exceed_a_rule() {
+        assertThat(lastShares("""
+                edge a weight=50 atMost=30%
+                edge b weight=100
+                edge c weight=50
+                1m remove c
+                end 5m
+                """)).isEqualTo(Map.of("a", 3_000, "b", 7_000));
     }
 
     @Test
