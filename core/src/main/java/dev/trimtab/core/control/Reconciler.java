@@ -109,19 +109,22 @@ public final class Reconciler {
         Decider.Input asked = new Decider.Input(
                 situation, state.memory().changes(), context(state, input), input.approved(), input.fence());
         Decider.Outcome outcome = decideAlone(state, asked);
-        return new Candidate(state, input, asked, outcome, originsToOpen(outcome.situation()));
+        return new Candidate(state, input, asked, outcome, originsToOpen(asked, outcome));
     }
 
     private static Decider.Outcome decideAlone(NameState state, Decider.Input asked) {
         if (!state.recordsRead()) {
             return new Decider.Outcome(waitForRecords(asked.situation().now()), Optional.empty(), asked.situation());
         }
-        SafetyContext alone = asked.context().withFailovers(RecentFailovers.ALONE);
         return state.keptFor()
                 .flatMap(before ->
                         Decider.keptAgain(asked, before, state.decision().orElseThrow()))
-                .orElseGet(() -> Decider.decide(
-                        new Decider.Input(asked.situation(), asked.changes(), alone, asked.approved(), asked.fence())));
+                .orElseGet(() -> Decider.decide(alone(asked, asked.situation())));
+    }
+
+    private static Decider.Input alone(Decider.Input asked, Situation situation) {
+        SafetyContext context = asked.context().withFailovers(RecentFailovers.ALONE);
+        return new Decider.Input(situation, asked.changes(), context, asked.approved(), asked.fence());
     }
 
     /** Second half: the decision with regard to the names that were decided before, and what follows from it. */
@@ -174,10 +177,23 @@ public final class Reconciler {
      * Origins behind gates that have users, or would get some if their gates were open. A gate is opened only for a name that
      * may be written.
      */
-    private static SortedSet<CdnId> originsToOpen(Situation situation) {
-        return situation.gates().isEmpty()
-                ? Collections.emptySortedSet()
-                : Planner.originsToOpen(situation, automated(situation.name(), situation.interventions()));
+    private static SortedSet<CdnId> originsToOpen(Decider.Input asked, Decider.Outcome outcome) {
+        Situation situation = outcome.situation();
+        if (situation.gates().isEmpty()) {
+            return Collections.emptySortedSet();
+        }
+        boolean more = automated(situation.name(), situation.interventions());
+        // Users whom a custom rule keeps off an edge may need the origin.
+        boolean ruled = more
+                && !situation.spec().safetyRules().isEmpty()
+                && !outcome.tried().isEmpty();
+        Optional<Plan> allowed = ruled
+                ? Optional.of(Decider.decide(alone(asked, situation.withOpenGates()))
+                                .decision())
+                        .filter(decision -> !decision.holds())
+                        .flatMap(Decision::wanted)
+                : Optional.empty();
+        return Planner.originsToOpen(situation, more, allowed);
     }
 
     /** Whether mode and freezes let automation write the name. */

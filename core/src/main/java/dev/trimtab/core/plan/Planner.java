@@ -172,8 +172,9 @@ public final class Planner {
      * Origins behind gates that have users, or would get some.
      *
      * @param more whether the name may get other shares
+     * @param allowed what custom rules would allow if the gates were open
      */
-    public static SortedSet<CdnId> originsToOpen(Situation situation, boolean more) {
+    public static SortedSet<CdnId> originsToOpen(Situation situation, boolean more, Optional<Plan> allowed) {
         TreeSet<CdnId> used = new TreeSet<>();
         if (situation.current().isPresent()) {
             Planner planner = new Planner(situation.withOpenGates());
@@ -186,7 +187,9 @@ public final class Planner {
             situation.allTargets().stream()
                     .filter(target -> situation.gates().containsKey(target.cdn())
                             && target.spec().veto().isEmpty())
-                    .filter(target -> plan.shares().values().stream().anyMatch(shares -> shares.of(target.cdn()) > 0)
+                    .filter(target -> Stream.concat(Stream.of(plan), allowed.stream())
+                                    .flatMap(one -> one.shares().values().stream())
+                                    .anyMatch(shares -> shares.of(target.cdn()) > 0)
                             || (more && keepsOpening(situation, target)))
                     .forEach(target -> used.add(target.cdn()));
         }

@@ -165,7 +165,7 @@ public record Situation(
     }
 
     /** A copy in which every gate is open and every origin behind a gate is healthy. */
-    Situation withOpenGates() {
+    public Situation withOpenGates() {
         return copy(
                 assumedHealthy(target -> gates.containsKey(target.cdn())),
                 interventions,

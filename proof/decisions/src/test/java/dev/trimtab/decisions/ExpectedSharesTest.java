@@ -2055,6 +2055,17 @@ class ExpectedSharesTest {
                 """)).containsOnlyKeys("b");
     }
 
+    @Test
+    void a_gate_opens_for_users_whom_a_rule_keeps_off_the_other_cdn() {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50 atMost=80%
+                origin o capacity=40% gate
+                1m fail a 100% *
+                end 5m
+                """)).isEqualTo(Map.of("b", 8_000, "o", 2_000));
+    }
+
     private static String alarms(String text) {
         return Judge.run(CaseText.read("region default 100%\n" + text)).alarms().toString();
     }
