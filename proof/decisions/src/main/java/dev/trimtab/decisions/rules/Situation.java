@@ -87,7 +87,15 @@ final class Situation {
             return same
                     ? this
                     : new Health(
-                            nowFailing, nowSlow, t, failing >= MANY && failing * (t - since) >= SHORT ? t : badUntil);
+                            nowFailing,
+                            nowSlow,
+                            t,
+                            failing >= MANY && failing * (t - since) >= SHORT ? t - unnoticedSeconds() : badUntil);
+        }
+
+        /** For so long before the end of a partial fault, all probes may pass by chance. */
+        private long unnoticedSeconds() {
+            return Math.round(SHORT / failing) - SHORT;
         }
     }
 
