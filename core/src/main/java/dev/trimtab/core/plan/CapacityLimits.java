@@ -348,6 +348,20 @@ public final class CapacityLimits {
         return all;
     }
 
+    /** The limits of a target in its region. */
+    List<Limit> of(Target target) {
+        return limits.stream()
+                .filter(limit ->
+                        limit.cdn().equals(target.cdn()) && limit.regions().contains(target.region()))
+                .toList();
+    }
+
+    /** Whether the published shares leave a target hardly any room. */
+    boolean full(Target target) {
+        return of(target).stream()
+                .anyMatch(limit -> limit.load(situation.published()) + TRICKLE_BP >= limit.limitBp() * GIVEN_UP_TO);
+    }
+
     /** Whether no limit is exceeded. */
     boolean allow(Plan plan) {
         return limits.stream().allMatch(limit -> limit.allows(plan));

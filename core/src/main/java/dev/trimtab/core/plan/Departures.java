@@ -6,7 +6,6 @@ import dev.trimtab.core.health.Verdict;
 import dev.trimtab.core.intervention.Intervention;
 import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.RegionId;
-import dev.trimtab.core.name.Shares;
 import dev.trimtab.core.spec.DetectSpec;
 import dev.trimtab.core.spec.FailbackSpec;
 import java.time.Duration;
@@ -112,7 +111,7 @@ final class Departures {
                 () -> targets()
                         .filter(Departures::mostlyWorks)
                         .flatMap(origin -> edgesAwaitedUntil(origin)
-                                .map(until -> page + " keeps " + Shares.percent(page.heldBp()) + " until "
+                                .map(until -> page + " keeps " + page.shareInWords(page.heldBp()) + " until "
                                         + until.truncatedTo(ChronoUnit.SECONDS)
                                         + ": " + origin + " works again, and an edge may follow")
                                 .stream())
@@ -171,7 +170,7 @@ final class Departures {
 
     private Optional<Departure> failover(Target from) {
         Verdict failing = from.verdict();
-        String keeps = from + " keeps " + Shares.percent(from.heldBp());
+        String keeps = from + " keeps " + from.shareInWords(from.heldBp());
         Optional<String> waits = waitsForOthers(from)
                 .map(until -> keeps + " until " + until.truncatedTo(ChronoUnit.SECONDS)
                         + " at the latest: the other edges failed less than 5 min ago");
@@ -344,7 +343,7 @@ final class Departures {
                                 && !worseForDrained(to, from)
                                 && !awaitsVerdict(drain, to)
                                 && (to.edge() || !edgesOnly)),
-                        () -> Optional.of(from + " is drained, but keeps " + Shares.percent(from.heldBp())
+                        () -> Optional.of(from + " is drained, but keeps " + from.shareInWords(from.heldBp())
                                 + ": no other target may take users"))));
     }
 
@@ -392,25 +391,28 @@ final class Departures {
         }
         boolean approved =
                 recovered == Recovered.IF_APPROVED || situation.failback().mode() != FailbackSpec.Mode.MANUAL;
+        // Only drains ask for RESTED, and room for a drain is not worth errors.
+        Predicate<Target> fewErrors =
+                to -> recovered != Recovered.RESTED && to.returns().takesOverloadDespiteErrors();
         Predicate<Target> works = to -> to.healthy()
                 || (to.in() && to.edge() && to.returns().withoutErrors())
+                || fewErrors.test(to)
                 || (to.returns().slowEdge()
                         && (recovered == Recovered.ANY
                                 || (!TargetComparison.hasErrors(to.verdict())
                                         && SignalGate.errors(to).isEmpty())));
-        Predicate<Target> mayComeBack = recovered == Recovered.ANY
-                ? this::betterThanFailing
-                : to -> approved
-                        && to.returns().open()
-                        && (to.rested()
-                                || to.returns().reducedForLatency()
-                                || (recovered != Recovered.RESTED && worksAgain(to)));
+        Predicate<Target> mayComeBack = to -> approved
+                && to.returns().open()
+                && (to.rested()
+                        || to.returns().reducedForLatency()
+                        || (recovered != Recovered.RESTED && worksAgain(to)));
+        Predicate<Target> allowed = recovered == Recovered.ANY ? this::betterThanFailing : mayComeBack.or(Target::in);
         return ranked(
                 to -> !to.cdn().equals(full)
                         && !to.sorryPage()
                         && works.test(to)
                         && situation.reached(mayReturnFrom(to))
-                        && (to.in() || mayComeBack.test(to)),
+                        && allowed.test(to),
                 to -> to.healthy()
                         && (to.in() || to.returning())
                         && SignalGate.errors(to).isEmpty());

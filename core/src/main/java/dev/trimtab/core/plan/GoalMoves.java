@@ -86,6 +86,14 @@ final class GoalMoves {
         }
         boolean returning = returning();
         ToIntFunction<Target> most = to -> refused.refuses(to) || returning ? 0 : mayGain(to);
+        List<CapacityLimits.Limit> exceeded = limits.exceeded(same);
+        // The usual case during an outage. It needs no goal, which is the costliest part of a decision.
+        if (exceeded.isEmpty()
+                && situation.allTargets().stream()
+                        .noneMatch(to -> to.heldBp() < Math.min(Shares.WHOLE, most.applyAsInt(to)))) {
+            noteWaits(same);
+            return Optional.empty();
+        }
         GoalShares reachable = situation.allTargets().stream().anyMatch(GoalMoves::staysAway)
                 ? GoalShares.of(situation, same, GoalMoves::staysAway)
                 : goal();
@@ -100,7 +108,6 @@ final class GoalMoves {
                 || !limits.exceeded(weighted).isEmpty()
                 || reachable.limited()
                 || !situation.signals().equals(LoadSignals.NONE);
-        List<CapacityLimits.Limit> exceeded = limits.exceeded(same);
         List<CapacityLimits.Limit> fullEdges =
                 exceeded.stream().filter(limit -> !limit.origin()).toList();
         Predicate<Plan> worthAWrite = plan -> !(limited && situation.justChanged(Why.REBALANCE))
@@ -116,7 +123,13 @@ final class GoalMoves {
         noteWaits(plan);
         for (CapacityLimits.Limit limit : exceeded) {
             for (RegionId region : limit.regions()) {
-                if (plan.in(region).of(limit.cdn()) < same.in(region).of(limit.cdn())) {
+                Target full = situation.target(region, limit.cdn());
+                boolean overloaded = !limit.origin()
+                        && !limit.allows(same)
+                        && full.heldBp() > 0
+                        && !full.leaving()
+                        && !situation.pinned(region);
+                if (overloaded || full.shareIn(plan) < full.heldBp()) {
                     notes.accept(
                             region,
                             limit.cdn()
@@ -169,11 +182,11 @@ final class GoalMoves {
     private void noteWaits(Plan next) {
         situation.regions().stream()
                 .flatMap(situation::targets)
-                .filter(to -> to.in() && to.usable() && to.shareIn(goal().plan()) > to.heldBp() + ROUNDING_BP)
-                .filter(to -> to.shareIn(next) <= to.heldBp())
+                .filter(to -> to.in() && to.usable() && to.shareIn(next) <= to.heldBp())
                 .forEach(to -> (to.healthy()
                                 ? signal(to)
                                 : Optional.of("it is degraded: " + to.verdict().reason()))
+                        .filter(why -> to.shareIn(goal().plan()) > to.heldBp() + ROUNDING_BP)
                         .ifPresent(why -> notes.accept(to.region(), to + " gets no more users because " + why)));
     }
 
@@ -205,12 +218,40 @@ final class GoalMoves {
                 });
     }
 
-    /** Whether a working target is below its share and has no scheduled return. The others divide its users by weight. */
+    /** Whether a working target is below its share, and gets no users for now. The others divide its users by weight. */
     private static boolean staysAway(Target target) {
-        return !target.in()
-                && !target.leaving()
+        return !target.leaving()
                 && target.heldBp() < target.configuredBp()
-                && !target.returns().expected();
+                && (target.in() ? passedOver(target) : !target.returns().expected());
+    }
+
+    /** Whether a target in use cannot take the users of an origin or a standby, and all others have their own shares and can take more. */
+    private static boolean passedOver(Target target) {
+        Situation situation = target.situation();
+        if (situation.probed(target.region()).noneMatch(Target::standsIn)) {
+            return false;
+        }
+        List<Target> others = situation
+                .probed(target.region())
+                .filter(other ->
+                        other.weight() > 0 && !other.leaving() && !other.cdn().equals(target.cdn()))
+                .toList();
+        return (!target.healthy()
+                        || SignalGate.limitUnknown(target)
+                        || situation.limits().full(target))
+                && !others.isEmpty()
+                && others.stream().allMatch(other -> other.heldBp() >= other.configuredBp() && takesAnyShare(other));
+    }
+
+    /** An edge with a limit does not: its room may be needed in another region. */
+    private static boolean takesAnyShare(Target to) {
+        boolean faultless =
+                to.healthy() && !to.showsErrors() && SignalGate.holds(to).isEmpty();
+        return faultless
+                && to.edge()
+                && to.in()
+                && !to.ending()
+                && to.situation().limits().of(to).isEmpty();
     }
 
     /** Targets above their limits give up as many users as they must, as far as others have room for them. */
@@ -251,9 +292,11 @@ final class GoalMoves {
         for (CapacityLimits.Limit limit : limits.exceeded(plan)) {
             double part = Math.min(1, limits.excess(limit, plan) + percent / 100.0);
             for (RegionId region : limit.regions()) {
+                Target from = situation.target(region, limit.cdn());
+                Predicate<Target> worse = other -> (limit.allows(plan) && onlyForOverload(other))
+                        || costsMoreThan(limits.excess(limit, plan), from, other);
                 List<List<CdnId>> to = Allocation.without(
-                        Departures.insteadOf(situation.target(region, limit.cdn()), full, recovered),
-                        cdn -> limit.allows(plan) && onlyForOverload(situation.target(region, cdn)));
+                        Departures.insteadOf(from, full, recovered), cdn -> worse.test(situation.target(region, cdn)));
                 int users = (int) Math.ceil(plan.in(region).of(limit.cdn()) * part);
                 leaving.merge(
                         new TargetStates.Key(region, limit.cdn()),
@@ -269,7 +312,17 @@ final class GoalMoves {
 
     /** Whether a target takes users only of one that is above its limit, not of one that is in its reserve. */
     private static boolean onlyForOverload(Target to) {
-        return !to.edge() || !to.rested() || SignalGate.holds(to).isPresent();
+        return !to.edge()
+                || !to.rested()
+                || (to.failsPartly() && !to.returns().withoutErrors())
+                || SignalGate.holds(to).isPresent();
+    }
+
+    /** With one answer all users move, so reported errors may hit more of them than an overload by this part does. */
+    private boolean costsMoreThan(double excess, Target from, Target to) {
+        return situation.oneAnswer()
+                && SignalGate.errors(to).isPresent()
+                && SignalGate.errorRatio(to) > excess + SignalGate.errorRatio(from);
     }
 
     private double excess(List<CapacityLimits.Limit> exceeded, Plan plan) {
@@ -318,9 +371,9 @@ final class GoalMoves {
         List<Target> all = situation.probed(to.region()).toList();
         return all.stream().anyMatch(left -> left.weight() > 0 && !left.in())
                 && all.stream()
-                        .anyMatch(from -> from.heldBp() > from.shareIn(goal().plan())
-                                && from.usable()
-                                && TargetComparison.hasMoreErrors(to.verdict(), from.verdict()));
+                        .anyMatch(from -> from.usable()
+                                && TargetComparison.hasMoreErrors(to.verdict(), from.verdict())
+                                && from.heldBp() > from.shareIn(goal().plan()));
     }
 
     /** Why signals keep a target in use from getting more users. */
@@ -384,7 +437,8 @@ final class GoalMoves {
                 next,
                 most <= CapacityLimits.TRICKLE_BP ? CapacityLimits.Use.HEADROOM : CapacityLimits.Use.NORMAL);
         // A capacity does not make a step small.
-        boolean small = fit.part() < 1 && (situation.oneAnswer() || most * fit.part() < Math.min(MORE_BP, allowed));
+        boolean small = fit.part() < 1
+                && (situation.oneAnswer() || most * fit.part() < Math.min(MORE_BP, allowed) || growsSoon(fit));
         Optional<CapacityLimits.Limit> full = (begins
                         ? fullEvenWith(others, base, growing)
                         : Optional.<CapacityLimits.Limit>empty())
@@ -404,6 +458,17 @@ final class GoalMoves {
                 to -> to + " returns in steps, this step to " + Shares.percent(to.shareIn(plan)) + " of "
                         + Shares.percent(fullBp(to)) + asks);
         return Proposal.of(situation, Why.RETURN, base, plan, begins);
+    }
+
+    /** Whether an origin allows less than half a step, while caches still fill with the users of the last one. */
+    private boolean growsSoon(CapacityLimits.Fit step) {
+        return step.part() < 0.5
+                && step.by().filter(CapacityLimits.Limit::origin).isPresent()
+                && situation.allTargets().stream().anyMatch(Target::warmsUp)
+                && situation
+                        .changed()
+                        .filter(last -> !situation.reached(last.at().plus(Situation.MORE_AFTER)))
+                        .isPresent();
     }
 
     /**

@@ -46,7 +46,11 @@ record GoalShares(Situation situation, Plan plan, boolean limited, boolean enoug
         TreeMap<RegionId, Shares> start = new TreeMap<>(base.shares());
         sound.forEach(region -> start.put(region, repaired.plan.in(region)));
         Situation present = situation.assuming(target -> !fails(target), away.negate());
-        return of(situation, present, new Plan(base.name(), start), new Refused(sound, Set.of(), List.of()));
+        Set<TargetStates.Key> kept = situation.allTargets().stream()
+                .filter(staysAway)
+                .map(Target::key)
+                .collect(Collectors.toSet());
+        return of(situation, present, new Plan(base.name(), start), new Refused(sound, kept, List.of()));
     }
 
     /** As if every target worked and none was drained. */

@@ -55,7 +55,7 @@ public final class Planner {
     }
 
     /**
-     * What safety rules hold.
+     * What a plan must leave out, mostly because a safety rule holds it.
      *
      * @param regions that stay as they are
      * @param targets that get no more users and have no {@link Departures}
@@ -395,7 +395,10 @@ public final class Planner {
             boolean waits = tooSmall(why, situation.target(region, from), moved);
             note(
                     region,
-                    from + " keeps " + Shares.percent((waits ? base.in(region) : allocation.shares(region)).of(from))
+                    from + " keeps "
+                            + situation
+                                    .target(region, from)
+                                    .shareInWords((waits ? base.in(region) : allocation.shares(region)).of(from))
                             + (why == Why.RELIEF
                                     ? ": no other target may take more ("
                                     : ": no other target has capacity for it (")
@@ -409,15 +412,26 @@ public final class Planner {
         return Proposal.of(situation, why, base, plan, false).map(moves -> moves.withEarly(early));
     }
 
-    /** Latency is no reason to fill a reserve: other users would have to free it. */
+    /** Latency is no reason to fill a reserve: other users would have to free it. Nor are the errors of an edge that has freed one. */
     private CapacityLimits.Use use(Why why, List<Allocation.Users> leaving) {
-        boolean forLatency = why == Why.RELIEF
+        boolean minor = why == Why.RELIEF
                 && !situation.oneAnswer()
                 && leaving.stream()
                         .map(users ->
                                 situation.target(users.region(), users.from().orElseThrow()))
-                        .allMatch(from -> from.verdict().slowOnly() && !from.ending());
-        return forLatency ? CapacityLimits.Use.WITH_RESERVE : situation.use();
+                        .allMatch(from -> !from.ending() && (from.verdict().slowOnly() || relievesFullEdge(from)));
+        return minor ? CapacityLimits.Use.WITH_RESERVE : situation.use();
+    }
+
+    /** Whether another edge is full, and the errors here are not so many that all users should leave. */
+    private boolean relievesFullEdge(Target from) {
+        return from.edge()
+                && situation
+                        .probed(from.region())
+                        .anyMatch(other -> other.edge()
+                                && !other.cdn().equals(from.cdn())
+                                && limits.full(other)
+                                && !TargetComparison.large(from.verdict(), other.verdict()));
     }
 
     private void noteRelief(Target from, Plan plan) {

@@ -262,6 +262,17 @@ final class ReturnConditions {
         return target.state() instanceof TargetState.Eased && slowEdge();
     }
 
+    /** Whether an edge with users has errors, but so few that it serves them better than an overloaded one. With one answer, all would get them. */
+    boolean takesOverloadDespiteErrors() {
+        boolean inUse =
+                target.edge() && !target.ending() && (target.in() || target.state() instanceof TargetState.Eased);
+        return inUse
+                && !situation.oneAnswer()
+                && target.failsPartly()
+                && TargetComparison.hasFewErrors(target.verdict())
+                && SignalGate.errorRatio(target) < TargetComparison.FEW;
+    }
+
     /** Whether it is an edge that is slow, has no errors, and whose contract continues. */
     boolean slowEdge() {
         return target.edge() && !target.ending() && onlySlow();

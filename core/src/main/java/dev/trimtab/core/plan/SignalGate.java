@@ -64,7 +64,7 @@ final class SignalGate {
         return Math.max(errorRatio(target), target.verdict().evidence().fresh().ratio());
     }
 
-    private static double errorRatio(Target target) {
+    static double errorRatio(Target target) {
         return reading(target, Measure.ERROR_RATIO) instanceof Reading.Known(double ratio) ? ratio : 0;
     }
 

@@ -8,6 +8,7 @@ import dev.trimtab.core.intervention.Intervention;
 import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.Network;
 import dev.trimtab.core.name.RegionId;
+import dev.trimtab.core.name.Shares;
 import dev.trimtab.core.spec.CdnKind;
 import dev.trimtab.core.spec.CdnSpec;
 import java.util.List;
@@ -249,6 +250,11 @@ record Target(Situation situation, RegionId region, CdnId cdn) {
     /** Whether its contract ends later than that of another CDN, or never. */
     boolean outlasts(Target other) {
         return Situation.leavesAt(spec()).isAfter(Situation.leavesAt(other.spec()));
+    }
+
+    /** Gives no number where a provider holds one answer: the published share may be another one, see {@link PinSplit}. */
+    String shareInWords(int bp) {
+        return situation.oneAnswer() ? "its share" : Shares.percent(bp);
     }
 
     /** Why a target that is {@link #ending} loses its users. */

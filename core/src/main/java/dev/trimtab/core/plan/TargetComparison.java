@@ -27,6 +27,9 @@ public final class TargetComparison {
      */
     static final double LARGE = 0.20;
 
+    /** Below this failure ratio, a CDN takes users who have no room elsewhere. */
+    static final double FEW = 0.10;
+
     /** Latency above this multiple of the baseline is DEGRADED, and stops a return. */
     static final double LATENCY_LIMIT = 1.5;
 
@@ -212,6 +215,15 @@ public final class TargetComparison {
                 && lowerBound(own, others, GAIN_999) >= GAIN_MIN
                 && target.evidence().present().ratio()
                         > other.evidence().present().ratio();
+    }
+
+    /** Whether few probes failed in every period. A large fault that has just begun shows only in the short ones. */
+    static boolean hasFewErrors(Verdict target) {
+        Evidence evidence = target.evidence();
+        return target.state().usable()
+                && !errorsBegin(evidence)
+                && Stream.of(evidence.present(), evidence.fresh(), evidence.trimmed())
+                        .allMatch(probes -> probes.probes() >= LOOKS_MIN && probes.ratio() < FEW);
     }
 
     /** Whether a target fails more often than normal, if only in one network. */

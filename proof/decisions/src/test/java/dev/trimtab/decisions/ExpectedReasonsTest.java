@@ -148,6 +148,30 @@ class ExpectedReasonsTest {
                 """).getLast()).contains("the drain of a has no effect until pin p1 ends");
     }
 
+    @Test
+    void after_a_pin_no_reason_names_a_share_that_is_not_published() {
+        assertThat(reasons("""
+                provider dns1 powerdns
+                provider dns2 rfc2136
+                edge a weight=100
+                edge b
+                1m pin p * a=90%,b=10% until 10m
+                2m drain d a * until 40m
+                8m fail b 100% *
+                end 11m
+                """).getLast()).contains("b keeps its share");
+    }
+
+    @Test
+    void an_overload_that_nothing_relieves_is_named() {
+        assertThat(reasons("""
+                edge a weight=50 capacity=60%
+                edge b weight=50 capacity=60%
+                1m demand 300%
+                end 2m
+                """).getLast()).contains("a has more users than it can serve: capacity of a");
+    }
+
     private static List<String> reasons(String text) {
         return Judge.run(CaseText.read("region default 70%\n" + text)).why().stream()
                 .map(why -> why.text())

@@ -2030,6 +2030,17 @@ class ExpectedSharesTest {
     }
 
     @Test
+    void a_cdn_with_a_few_errors_relieves_an_overloaded_one() {
+        assertThat(lastShares("""
+                edge a weight=50 capacity=60%
+                edge b weight=50
+                1m fail b 6% *
+                25m demand 200%
+                end 28m
+                """)).containsEntry("a", 2_850);
+    }
+
+    @Test
     void users_of_a_removed_cdn_make_no_target_exceed_a_rule() {
         assertThat(lastShares("""
                 edge a weight=50 atMost=30%
@@ -2038,6 +2049,19 @@ class ExpectedSharesTest {
                 1m remove c
                 end 5m
                 """)).isEqualTo(Map.of("a", 3_000, "b", 7_000));
+    }
+
+    @Test
+    void a_standby_with_few_reported_errors_comes_before_one_with_many_failed_probes() {
+        assertThat(lastShares("""
+                edge a weight=100
+                edge c
+                edge b
+                1m fail c 15% *
+                1m signal b 4%
+                35m fail a 100% *
+                end 37m
+                """)).containsOnlyKeys("b");
     }
 
     @Test
@@ -2051,6 +2075,70 @@ class ExpectedSharesTest {
                 2m freeze f everything until 6m
                 3m fail b 100% *
                 3m15s fail b 0% *
+                end 7m
+                """)).containsOnlyKeys("b");
+    }
+
+    @Test
+    void a_cdn_that_was_reduced_for_a_few_errors_relieves_an_overloaded_one() {
+        assertThat(lastShares("""
+                edge a weight=50 capacity=80%
+                edge b weight=50
+                1m fail b 8% *
+                55m demand 160%
+                seed 3
+                end 58m
+                """)).containsEntry("a", 4_750);
+    }
+
+    @Test
+    void a_small_overload_does_not_send_all_users_to_reported_errors() {
+        assertThat(lastShares("""
+                edge a weight=60 capacity=99%
+                edge b weight=40
+                provider dns1 rfc2136
+                0s demand 80%
+                1m signal b 30%
+                5m demand 102%
+                end 8m
+                """)).containsOnlyKeys("a");
+    }
+
+    @Test
+    void a_large_overload_is_worse_than_reported_errors() {
+        assertThat(lastShares("""
+                edge a weight=60 capacity=99%
+                edge b weight=40
+                provider dns1 rfc2136
+                0s demand 80%
+                1m signal b 30%
+                5m demand 300%
+                end 8m
+                """)).containsOnlyKeys("b");
+    }
+
+    @Test
+    void users_of_the_origin_do_not_wait_for_a_slow_cdn() {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50
+                origin o
+                1m pin p * a=10%,b=50%,o=40% until 6m
+                2m slow a 400% *
+                end 8m
+                """)).isEqualTo(Map.of("a", 1_000, "b", 9_000));
+    }
+
+    @Test
+    void a_short_peak_of_reported_errors_releases_no_return() {
+        assertThat(lastShares("""
+                settings fast
+                edge a weight=100
+                edge b
+                1m drain d a * until 3m
+                2m signal a 10%
+                5m signal b 25%
+                5m20s signal b 0%
                 end 7m
                 """)).containsOnlyKeys("b");
     }
