@@ -183,17 +183,18 @@ public final class Reconciler {
             return Collections.emptySortedSet();
         }
         boolean more = automated(situation.name(), situation.interventions());
-        // Users whom a custom rule keeps off an edge may need the origin.
-        boolean ruled = more
-                && !situation.spec().safetyRules().isEmpty()
-                && !outcome.tried().isEmpty();
-        Optional<Plan> allowed = ruled
-                ? Optional.of(Decider.decide(alone(asked, situation.withOpenGates()))
-                                .decision())
-                        .filter(decision -> !decision.holds())
-                        .flatMap(Decision::wanted)
-                : Optional.empty();
-        return Planner.originsToOpen(situation, more, allowed);
+        return Planner.originsToOpen(situation, more, more ? allowedWithOpenGates(asked, outcome) : Optional.empty());
+    }
+
+    /** Users whom a custom rule keeps off an edge may need the origin. The planner alone does not see that. */
+    private static Optional<Plan> allowedWithOpenGates(Decider.Input asked, Decider.Outcome outcome) {
+        Situation situation = outcome.situation();
+        if (situation.spec().safetyRules().isEmpty() || outcome.tried().isEmpty()) {
+            return Optional.empty();
+        }
+        Decision decision =
+                Decider.decide(alone(asked, situation.withOpenGates())).decision();
+        return decision.holds() ? Optional.empty() : decision.wanted();
     }
 
     /** Whether mode and freezes let automation write the name. */

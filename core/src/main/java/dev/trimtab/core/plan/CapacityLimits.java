@@ -87,6 +87,10 @@ public final class CapacityLimits {
                     .toList();
         }
 
+        boolean appliesTo(Target target) {
+            return cdn.equals(target.cdn()) && regions().contains(target.region());
+        }
+
         /** The load that a plan causes. */
         public double load(Plan plan) {
             return load(basisPoints(plan));
@@ -350,10 +354,7 @@ public final class CapacityLimits {
 
     /** The limits of a target in its region. */
     List<Limit> of(Target target) {
-        return limits.stream()
-                .filter(limit ->
-                        limit.cdn().equals(target.cdn()) && limit.regions().contains(target.region()))
-                .toList();
+        return limits.stream().filter(limit -> limit.appliesTo(target)).toList();
     }
 
     /** Whether the published shares leave a target hardly any room. */

@@ -294,7 +294,7 @@ final class GoalMoves {
             for (RegionId region : limit.regions()) {
                 Target from = situation.target(region, limit.cdn());
                 Predicate<Target> worse = other -> (limit.allows(plan) && onlyForOverload(other))
-                        || costsMoreThan(limits.excess(limit, plan), from, other);
+                        || errorsOutweighOverload(limits.excess(limit, plan), from, other);
                 List<List<CdnId>> to = Allocation.without(
                         Departures.insteadOf(from, full, recovered), cdn -> worse.test(situation.target(region, cdn)));
                 int users = (int) Math.ceil(plan.in(region).of(limit.cdn()) * part);
@@ -318,8 +318,8 @@ final class GoalMoves {
                 || SignalGate.holds(to).isPresent();
     }
 
-    /** With one answer all users move, so reported errors may hit more of them than an overload by this part does. */
-    private boolean costsMoreThan(double excess, Target from, Target to) {
+    /** Where a provider holds one answer, all users move. The destination's errors may then affect more of them than the overload. */
+    private boolean errorsOutweighOverload(double excess, Target from, Target to) {
         return situation.oneAnswer()
                 && SignalGate.errors(to).isPresent()
                 && SignalGate.errorRatio(to) > excess + SignalGate.errorRatio(from);
@@ -422,10 +422,7 @@ final class GoalMoves {
         Plan next = heldByOrigin(base, together) ? nextStep(base, allowed, growing, none -> 0) : together;
         // A CDN in its reserve gets users back only if others leave it, or if the goal needs the reserve.
         for (CapacityLimits.Limit limit : limits.exceeded(base)) {
-            List<Target> held = growing.stream()
-                    .filter(to ->
-                            to.cdn().equals(limit.cdn()) && limit.regions().contains(to.region()))
-                    .toList();
+            List<Target> held = growing.stream().filter(limit::appliesTo).toList();
             double tolerated = Math.max(limit.load(base), limit.load(goal().plan())) + ROUNDING_BP;
             if (!held.isEmpty() && (!limit.allows(base) || limit.load(next) > tolerated)) {
                 return withoutFull(refused, which, limit, held);

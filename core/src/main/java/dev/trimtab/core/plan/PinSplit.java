@@ -39,13 +39,12 @@ record PinSplit(Situation given, Situation situation) {
         Plan oneAnswer = situation.published();
         // If no target can ever serve all users, the providers would differ for ever.
         boolean roomAfterFaults = GoalShares.repaired(situation, oneAnswer).enough();
+        CapacityLimits limits = situation.limits();
         Plan plan = split;
         for (Target to : given.allTargets()) {
             if (to.shareIn(oneAnswer) > to.heldBp() && to.usable() && !to.drained() && !refused.refuses(to)) {
                 Plan all = plan.with(to.region(), oneAnswer.in(to.region()));
-                Optional<String> waits = situation
-                        .limits()
-                        .fit(split, all, situation.use())
+                Optional<String> waits = limits.fit(split, all, situation.use())
                         .by()
                         .filter(any -> roomAfterFaults)
                         .map(limit -> "of the " + limit)

@@ -412,7 +412,7 @@ public final class Planner {
         return Proposal.of(situation, why, base, plan, false).map(moves -> moves.withEarly(early));
     }
 
-    /** Latency is no reason to fill a reserve: other users would have to free it. Nor are the errors of an edge that has freed one. */
+    /** Latency is no reason to fill a reserve: other users would have to free it. Nor are moderate errors while another edge is full. */
     private CapacityLimits.Use use(Why why, List<Allocation.Users> leaving) {
         boolean minor = why == Why.RELIEF
                 && !situation.oneAnswer()
