@@ -190,15 +190,18 @@ final class FailoverChecks implements Check {
     }
 
     /**
-     * Whether every edge is dead, and users go to this target all the same: it serves a page that fails at theirs, theirs
-     * fails the same pages and is slow or full, theirs is drained or a sorry page, or theirs was removed and another region needs a write.
+     * Whether every edge is dead or fails more requests, and users go to this target all the same: it serves a page that fails at
+     * theirs, theirs fails the same pages and is slow or full, theirs is drained or a sorry page, or theirs was removed and another
+     * region needs a write.
      */
     private static boolean bestLeft(Situation now, String region, String cdn) {
         boolean somePage = !now.servesNoPage(region, cdn, 0);
         boolean writeNeeded = now.regions().stream()
                 .anyMatch(other -> now.losers(other).stream().anyMatch(from -> now.dead(other, from, 0)));
         return now.all(Cdn.Kind.EDGE).stream()
-                        .allMatch(edge -> now.dead(region, edge, 0) || recoveredUnseen(now, region, edge))
+                        .allMatch(edge -> now.dead(region, edge, 0)
+                                || recoveredUnseen(now, region, edge)
+                                || now.failingOfAllPages(region, edge) > now.failingOfAllPages(region, cdn))
                 && now.losers(region).stream()
                         .allMatch(from -> now.configuration().cdn(from).isEmpty()
                                 ? writeNeeded

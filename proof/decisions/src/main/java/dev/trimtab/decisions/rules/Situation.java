@@ -379,6 +379,14 @@ final class Situation {
                         .noneMatch(page -> failing(region, cdn, page) == 1 && failing(region, other, page) < MANY);
     }
 
+    /** The part of all requests that fail, if all pages are requested equally often. */
+    double failingOfAllPages(String region, String cdn) {
+        return settings().probeNames().stream()
+                .mapToDouble(page -> failing(region, cdn, page))
+                .average()
+                .orElse(0);
+    }
+
     boolean failAlike(String region, String cdn, String other) {
         return settings().probeNames().stream()
                 .allMatch(page -> failing(region, cdn, page) == failing(region, other, page));
