@@ -50,9 +50,14 @@ final class OperatorChecks implements Check {
 
     private void drained(Situation now, String region, Findings findings) {
         for (String cdn : now.shares(region).keySet()) {
-            Optional<String> working =
-                    FailoverChecks.destination(now, region, cdn, other -> seenToWork(now, region, other));
             boolean removed = now.configuration().cdn(cdn).isEmpty();
+            // A custom rule holds a drain as a whole.
+            Optional<String> working = FailoverChecks.destination(
+                    now,
+                    region,
+                    cdn,
+                    other -> seenToWork(now, region, other)
+                            && (removed || now.share(region, other) + now.share(region, cdn) <= now.allowedBp(other)));
             boolean stays = now.share(region, cdn) >= 100
                     && (removed
                             ? !removedMayStay(now, cdn) && now.mayRebalance(region)
@@ -80,6 +85,7 @@ final class OperatorChecks implements Check {
                     && now.share(region, cdn) >= 100
                     && !now.changed(region)
                     && now.mayFailOver(region)
+                    && !now.frozen(0, "returns")
                     && now.settings().changesPerHour() > Settings.DEFAULT.changesPerHour();
             Optional<String> working = due
                     ? FailoverChecks.destination(
