@@ -522,7 +522,8 @@ final class Departures {
 
     /** Whether a target may take users of a CDN whose contract ends. Until its last day, there is time to wait for a healthy one. */
     private boolean replaces(Target to, Target ending) {
-        boolean ready = to.returns().clean()
+        boolean ready = (to.in() || !situation.frozen(Intervention.Freeze.Scope.RETURNS))
+                && to.returns().clean()
                 && situation.reached(to.returns().probedEnoughAt())
                 && SignalGate.holds(to).isEmpty();
         return to.outlasts(ending) && ((ready && !returnEmptiesOrigin()) || ending.lastDayBegun());
@@ -643,8 +644,10 @@ final class Departures {
         RECOVERED,
         /** An edge that is DEGRADED without proven errors of its own, such as a slow one. */
         WITHOUT_ERRORS,
+        /** A healthy edge whose contract ends tomorrow. */
+        ENDING,
         ORIGIN,
-        /** An edge that users have left and that is not healthy, or one that ends or is drained. */
+        /** An edge that users have left and that is not healthy, a drained one, or any other that ends. */
         DOUBTFUL,
         /** Without a verdict here, but it failed before or fails elsewhere. */
         PROBABLY_DEAD,
@@ -718,8 +721,13 @@ final class Departures {
         if (to.mayStillFail() || to.failsWhereKnown()) {
             return Rank.PROBABLY_DEAD;
         }
-        if (to.drained() || (to.edge() && to.ending())) {
+        if (to.drained()) {
             return Rank.DOUBTFUL;
+        }
+        if (to.edge() && to.ending()) {
+            boolean faultless =
+                    to.healthy() && !to.showsErrors() && SignalGate.errors(to).isEmpty();
+            return faultless && !to.lastDayBegun() ? Rank.ENDING : Rank.DOUBTFUL;
         }
         if (in && to.weight() > 0 && !to.sorryPage() && !to.ending()) {
             return Rank.IN_USE;

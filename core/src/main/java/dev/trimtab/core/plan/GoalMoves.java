@@ -8,6 +8,7 @@ import dev.trimtab.core.plan.Departures.Recovered;
 import dev.trimtab.core.plan.Planner.Proposal;
 import dev.trimtab.core.plan.Planner.Refused;
 import dev.trimtab.core.spec.FailbackSpec;
+import dev.trimtab.core.spec.SafetyRuleSpec;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -61,7 +62,7 @@ final class GoalMoves {
 
     private GoalShares goal() {
         if (goal == null) {
-            goal = GoalShares.of(situation, removed.emptied(Refused.NOTHING), any -> false);
+            goal = GoalShares.of(situation, removed.emptied(Refused.NOTHING), any -> false, List.of());
         }
         return goal;
     }
@@ -85,7 +86,7 @@ final class GoalMoves {
             return removed.leave(refused);
         }
         boolean returning = returning();
-        ToIntFunction<Target> most = to -> refused.refuses(to) || returning ? 0 : mayGain(to);
+        ToIntFunction<Target> most = to -> refused.refuses(to) || returning || pausesAfterReturn(to) ? 0 : mayGain(to);
         List<CapacityLimits.Limit> exceeded = limits.exceeded(same);
         // The usual case during an outage. It needs no goal, which is the costliest part of a decision.
         if (exceeded.isEmpty()
@@ -94,12 +95,18 @@ final class GoalMoves {
             noteWaits(same);
             return Optional.empty();
         }
-        GoalShares reachable = situation.allTargets().stream().anyMatch(GoalMoves::staysAway)
-                ? GoalShares.of(situation, same, GoalMoves::staysAway)
-                : goal();
-        Plan byWeight = reachable.from(
-                same, Shares.WHOLE, most, from -> from.usable() && !awaitsReturn(from) && !savesOriginLoad(from));
-        double part = part(same, byWeight, situation.use());
+        List<SafetyRuleSpec> rules = refused.shortening();
+        GoalShares reachable =
+                !rules.isEmpty() || situation.allTargets().stream().anyMatch(GoalMoves::staysAway)
+                        ? GoalShares.of(situation, same, GoalMoves::staysAway, rules)
+                        : goal();
+        // Weights that break a rule may be a typo. Only users of an origin or a standby move up to its limit.
+        Predicate<Target> leaves = from ->
+                (rules.isEmpty() || from.standsIn()) && from.usable() && !awaitsReturn(from) && !savesOriginLoad(from);
+        Plan byWeight = reachable.from(same, Shares.WHOLE, most, leaves);
+        double part = rules.isEmpty()
+                ? part(same, byWeight, situation.use())
+                : limits.and(rules).fit(same, byWeight, situation.use()).part();
         if (keepsReserve(reachable)) {
             part = Math.min(part, part(same, byWeight, CapacityLimits.Use.LASTING));
         }
@@ -178,6 +185,16 @@ final class GoalMoves {
                         .isPresent();
     }
 
+    /** What the last step of a return left over waits like another step, if the CDN has recovered only recently. */
+    private boolean pausesAfterReturn(Target to) {
+        return !situation.reached(to.verdict().sameUseSince().plus(failback.holdDownMax()))
+                && situation.probed(to.region()).noneMatch(Target::standsIn)
+                && situation
+                        .changed()
+                        .filter(last -> last.move() == Move.RETURN && situation.justStepped(last.at()))
+                        .isPresent();
+    }
+
     /** Notes the targets in use that their health or their signals keep from getting more users. */
     private void noteWaits(Plan next) {
         situation.regions().stream()
@@ -185,6 +202,8 @@ final class GoalMoves {
                 .filter(to -> to.in() && to.usable() && to.shareIn(next) <= to.heldBp())
                 .forEach(to -> (to.healthy()
                                 ? signal(to)
+                                        .or(() -> Optional.of("a return has just taken a step")
+                                                .filter(any -> pausesAfterReturn(to) && !returning()))
                                 : Optional.of("it is degraded: " + to.verdict().reason()))
                         .filter(why -> to.shareIn(goal().plan()) > to.heldBp() + ROUNDING_BP)
                         .ifPresent(why -> notes.accept(to.region(), to + " gets no more users because " + why)));
@@ -220,9 +239,22 @@ final class GoalMoves {
 
     /** Whether a working target is below its share, and gets no users for now. The others divide its users by weight. */
     private static boolean staysAway(Target target) {
-        return !target.leaving()
-                && target.heldBp() < target.configuredBp()
-                && (target.in() ? passedOver(target) : !target.returns().expected());
+        if (target.leaving()) {
+            return false;
+        }
+        return stoppedByRule(target)
+                || (target.heldBp() < target.configuredBp()
+                        && (target.in() ? passedOver(target) : !target.returns().expected()));
+    }
+
+    /** Whether a custom rule leaves no room for the next step of its return, while users wait on an origin or a standby. */
+    private static boolean stoppedByRule(Target to) {
+        return to.returning()
+                && to.situation().probed(to.region()).anyMatch(Target::standsIn)
+                && to.situation().spec().safetyRules().stream()
+                        .anyMatch(rule -> rule.shortens()
+                                && rule.cdn().equals(Optional.of(to.cdn()))
+                                && to.heldBp() + MORE_BP > rule.limit());
     }
 
     /** Whether a target in use cannot take the users of an origin or a standby, and all others have their own shares and can take more. */
@@ -304,7 +336,7 @@ final class GoalMoves {
                         (one, other) -> one.bp() > other.bp() ? one : other);
             }
         }
-        Allocation allocation = new Allocation(situation, limits, plan)
+        Allocation allocation = new Allocation(situation, limits.and(full.shortening()), plan)
                 .with(limits.allow(plan) ? CapacityLimits.Use.WITH_RESERVE : situation.use());
         allocation.move(List.copyOf(leaving.values()));
         return allocation.plan();
@@ -429,10 +461,11 @@ final class GoalMoves {
             }
         }
         int most = base.moved(next);
-        CapacityLimits.Fit fit = limits.fit(
-                base,
-                next,
-                most <= CapacityLimits.TRICKLE_BP ? CapacityLimits.Use.HEADROOM : CapacityLimits.Use.NORMAL);
+        CapacityLimits.Fit fit = limits.and(refused.shortening())
+                .fit(
+                        base,
+                        next,
+                        most <= CapacityLimits.TRICKLE_BP ? CapacityLimits.Use.HEADROOM : CapacityLimits.Use.NORMAL);
         // A capacity does not make a step small.
         boolean small = fit.part() < 1
                 && (situation.oneAnswer() || most * fit.part() < Math.min(MORE_BP, allowed) || growsSoon(fit));

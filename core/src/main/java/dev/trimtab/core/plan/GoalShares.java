@@ -5,6 +5,7 @@ import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.name.Shares;
 import dev.trimtab.core.plan.Planner.Refused;
+import dev.trimtab.core.spec.SafetyRuleSpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -29,8 +30,9 @@ record GoalShares(Situation situation, Plan plan, boolean limited, boolean enoug
     /**
      * @param base the published shares
      * @param staysAway targets that keep their shares, although they work
+     * @param rules whose limits apply in regions with a fault or a drain
      */
-    static GoalShares of(Situation situation, Plan base, Predicate<Target> staysAway) {
+    static GoalShares of(Situation situation, Plan base, Predicate<Target> staysAway, List<SafetyRuleSpec> rules) {
         Predicate<Target> away = staysAway.or(GoalShares::returnsLate).or(GoalShares::awaitsHoldDown);
         GoalShares repaired = repaired(situation, base);
         Set<RegionId> sound = situation.regions().stream()
@@ -50,21 +52,43 @@ record GoalShares(Situation situation, Plan plan, boolean limited, boolean enoug
                 .filter(staysAway)
                 .map(Target::key)
                 .collect(Collectors.toSet());
-        return of(situation, present, new Plan(base.name(), start), new Refused(sound, kept, List.of()));
+        Plan before = new Plan(base.name(), start);
+        Refused unchanged = new Refused(sound, kept, rules);
+        GoalShares dividedAgain = of(situation, present, before, unchanged, none -> 0);
+        int regionsWithFaults = situation.regions().size() - sound.size();
+        if (!dividedAgain.limited || regionsWithFaults < 2) {
+            return dividedAgain;
+        }
+        // Regions that share a full CDN keep their usual parts of it, unless other users need that room.
+        GoalShares withUsualParts = of(situation, present, before, unchanged, target -> target.shareIn(repaired.plan));
+        return withUsualParts.servesAsWellAs(dividedAgain) ? withUsualParts : dividedAgain;
+    }
+
+    /** Whether no limit is exceeded further, and no origin or standby gets more users. */
+    private boolean servesAsWellAs(GoalShares other) {
+        return situation
+                                .limits()
+                                .fit(other.plan, plan, CapacityLimits.Use.LASTING)
+                                .part()
+                        == 1
+                && situation.allTargets().stream()
+                        .noneMatch(to -> to.weight() == 0 && to.shareIn(plan) > to.shareIn(other.plan));
     }
 
     /** As if every target worked and none was drained. */
     static GoalShares repaired(Situation situation, Plan base) {
-        return of(situation, situation.repaired(), base, Refused.NOTHING);
+        return of(situation, situation.repaired(), base, Refused.NOTHING, none -> 0);
     }
 
-    private static GoalShares of(Situation situation, Situation as, Plan base, Refused kept) {
+    private static GoalShares of(
+            Situation situation, Situation as, Plan base, Refused kept, ToIntFunction<Target> least) {
         List<String> missing = new ArrayList<>();
         Allocation allocation = byWeight(
                 as,
                 CapacityLimits.basisPoints(base),
                 CapacityLimits.Use.LASTING,
                 kept,
+                least,
                 (region, text) -> missing.add(text));
         return new GoalShares(situation, allocation.plan(), allocation.full().isPresent(), missing.isEmpty());
     }
@@ -99,6 +123,7 @@ record GoalShares(Situation situation, Plan plan, boolean limited, boolean enoug
      * The shares by weight of the targets that are in use. The others keep theirs.
      *
      * @param refused targets that a safety rule refuses
+     * @param least the share that a target with a weight gets before the rest is divided
      * @param notes told when the capacities do not suffice
      */
     static Allocation byWeight(
@@ -106,6 +131,7 @@ record GoalShares(Situation situation, Plan plan, boolean limited, boolean enoug
             SortedMap<RegionId, SortedMap<CdnId, Integer>> base,
             CapacityLimits.Use use,
             Refused refused,
+            ToIntFunction<Target> least,
             BiConsumer<RegionId, String> notes) {
         TreeMap<RegionId, SortedMap<CdnId, Integer>> start = new TreeMap<>();
         List<Allocation.Users> all = new ArrayList<>();
@@ -128,11 +154,18 @@ record GoalShares(Situation situation, Plan plan, boolean limited, boolean enoug
                     keep.put(cdn, Math.min(target.warmBp(), withoutTarget(keep)));
                 }
             }
+            for (CdnId cdn : to.getFirst()) {
+                Target target = situation.target(region, cdn);
+                int bp = Math.min(least.applyAsInt(target), withoutTarget(keep));
+                if (target.weight() > 0 && bp > 0) {
+                    keep.put(cdn, bp);
+                }
+            }
             if (withoutTarget(keep) > 0) {
                 all.add(new Allocation.Users(region, Optional.empty(), withoutTarget(keep), to));
             }
         }
-        CapacityLimits limits = situation.limits();
+        CapacityLimits limits = situation.limits().and(refused.shortening());
         TreeMap<RegionId, String> missing = new TreeMap<>();
         while (true) {
             Allocation first = new Allocation(situation, limits, use, start);

@@ -59,7 +59,7 @@ public final class Planner {
      *
      * @param regions that stay as they are
      * @param targets that get no more users and have no {@link Departures}
-     * @param shortening rules up to whose limits users may leave a target
+     * @param shortening rules up to whose limits users may move
      */
     public record Refused(Set<RegionId> regions, Set<TargetStates.Key> targets, List<SafetyRuleSpec> shortening) {
         public static final Refused NOTHING = new Refused(Set.of(), Set.of(), List.of());
@@ -308,7 +308,7 @@ public final class Planner {
                 ? Optional.of(new Proposal(
                         pinned ? Why.OPERATOR : Why.FIRST,
                         Optional.empty(),
-                        GoalShares.byWeight(situation, start, situation.use(), refused, this::note)
+                        GoalShares.byWeight(situation, start, situation.use(), refused, none -> 0, this::note)
                                 .plan(),
                         false,
                         Set.of()))

@@ -213,7 +213,11 @@ public final class Decider {
                 return held;
             }
             Planner.Refused shorter = refused.beyond(shortening(moves, results, refused));
-            Planner.Refused next = shorter.equals(refused) ? refusing(moves, refused) : shorter;
+            // A failover already tries every target and region. Other moves may get further without some of them.
+            boolean helps = !shorter.equals(refused)
+                    && (why.move() == Move.ESCAPE
+                            || planner.propose(why, shorter).isPresent());
+            Planner.Refused next = helps ? shorter : refusing(moves, refused);
             if (next.equals(refused)) {
                 return held;
             }
@@ -350,9 +354,9 @@ public final class Decider {
                 .toList();
     }
 
-    /** The rules that hold a failover, but may allow a smaller one. An operator's move is held as a whole. */
+    /** The rules that hold a move, but may allow a smaller one. An operator's move is never shortened. */
     private List<SafetyRuleSpec> shortening(Planner.Proposal moves, List<RuleResult> results, Planner.Refused refused) {
-        if (moves.why().move() != Move.ESCAPE || situation.oneAnswer()) {
+        if (moves.why() == Why.OPERATOR || situation.oneAnswer()) {
             return List.of();
         }
         return situation.spec().safetyRules().stream()

@@ -41,7 +41,7 @@ public record SafetyRuleSpec(String id, Fact fact, Optional<CdnId> cdn, Bound bo
     }
 
     /**
-     * Whether users leave a failing target up to the limit, if not all of them may. Not so for requests per second: their signal
+     * Whether users move up to the limit, if not all of them may. Not so for requests per second: their signal
      * lags behind DNS, so one part after the other would pass.
      */
     public boolean shortens() {

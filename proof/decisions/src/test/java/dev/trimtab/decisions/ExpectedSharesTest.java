@@ -2154,6 +2154,100 @@ class ExpectedSharesTest {
                 """)).isEqualTo(Map.of("b", 8_000, "o", 2_000));
     }
 
+    @Test
+    void a_return_fills_a_cdn_up_to_its_rule() {
+        assertThat(lastShares("""
+                settings fast
+                edge a weight=70
+                edge b weight=30 atMost=43%
+                origin o
+                1m fail a 100% *
+                1m fail b 100% *
+                5m fail b 0% *
+                end 20m
+                """)).isEqualTo(Map.of("b", 4300, "o", 5700));
+    }
+
+    @Test
+    void an_overload_is_relieved_up_to_a_rule() {
+        assertThat(lastShares("""
+                settings fast
+                edge a weight=50 capacity=70%
+                edge b weight=50 atMost=60%
+                1m capacity a 30%
+                end 5m
+                """)).isEqualTo(Map.of("a", 4000, "b", 6000));
+    }
+
+    @Test
+    void users_leave_the_origin_up_to_a_rule_after_a_pin() {
+        assertThat(lastShares("""
+                settings fast
+                edge a weight=50
+                edge b weight=50 atMost=80%
+                origin o
+                1m pin p1 * b=50%,o=50% until 4m
+                2m fail a 100% *
+                end 15m
+                """)).isEqualTo(Map.of("b", 8000, "o", 2000));
+    }
+
+    @Test
+    void an_overload_does_not_publish_weights_that_a_rule_holds() {
+        assertThat(lastShares("""
+                edge a weight=40 atMost=80%
+                edge b weight=30 capacity=35%
+                edge c weight=30
+                1m weight a 4000
+                5m demand 120%
+                end 10m
+                """)).isEqualTo(Map.of("a", 4230, "b", 2770, "c", 3000));
+    }
+
+    @Test
+    void another_cdn_empties_the_origin_when_a_rule_stops_a_return() {
+        assertThat(lastShares("""
+                settings fast
+                edge a weight=60 atMost=65%
+                edge b weight=30
+                edge c weight=10
+                origin o
+                1m fail a 100% *
+                1m fail b 100% *
+                1m fail c 100% *
+                3m fail a 0% *
+                3m fail c 0% *
+                end 15m
+                """)).isEqualTo(Map.of("a", 6500, "c", 3500));
+    }
+
+    @Test
+    void a_cdn_that_ends_tomorrow_comes_before_the_origin() {
+        assertThat(lastShares("""
+                settings fast
+                edge a weight=50
+                edge b weight=50
+                origin o
+                1m ending a
+                1m5s fail b 100% *
+                end 5m
+                """)).isEqualTo(Map.of("a", 10000));
+    }
+
+    @Test
+    void a_freeze_of_returns_keeps_users_of_an_ending_cdn_off_a_recovered_one() {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50
+                origin o
+                1m ending b
+                22m fail a 100% *
+                23m fail a 0% *
+                24m freeze f returns until 2h
+                end 55m
+                """)).isEqualTo(Map.of("b", 10000));
+    }
+
     private static String alarms(String text) {
         return Judge.run(CaseText.read("region default 100%\n" + text)).alarms().toString();
     }
