@@ -301,7 +301,13 @@ record InterventionPlan(
                     : "automation is observe, so nothing is written";
             warnings.add(warning("mode-observe", name.value(), follows));
         }
-        if (intervention instanceof Intervention.Drain drain && !drain.claim().ended()) {
+        if (heldBehindFailover(view, decision)) {
+            warnings.add(warning(
+                    "keeps-share",
+                    name.value(),
+                    "this moves no users for now; a failover waits, too: " + decision.sentence()));
+        } else if (intervention instanceof Intervention.Drain drain
+                && !drain.claim().ended()) {
             kept(drain, view, decision).ifPresent(keeps -> warnings.add(warning("keeps-share", name.value(), keeps)));
         }
         if (!view.spec().steered()) {
@@ -320,6 +326,31 @@ record InterventionPlan(
                                 .knownGaps()
                                 .forEach(gap ->
                                         warnings.add(warning("known-gap", name.value(), target.cdn() + ": " + gap)))));
+    }
+
+    /**
+     * Whether a drain or pin asks for other shares, but the decision is about a failover that waits. An operator's move that
+     * can be written would come first.
+     */
+    private boolean heldBehindFailover(NameView view, Decision decision) {
+        Optional<Plan> published = view.publication().map(Publication::plan);
+        // On a follower, every move stands by, so none comes first.
+        return round.lease().isPresent()
+                && decision.move() == Move.ESCAPE
+                && !intervention.claim().ended()
+                && after(view, decision).equals(published)
+                && published.filter(this::asksForOtherShares).isPresent();
+    }
+
+    private boolean asksForOtherShares(Plan plan) {
+        return plan.shares().keySet().stream().anyMatch(region -> switch (intervention) {
+            case Intervention.Drain drain ->
+                drain.covers(plan.name(), region, drain.cdn())
+                        && plan.in(region).of(drain.cdn()) > 0;
+            case Intervention.Pin pin ->
+                pin.covers(plan.name(), region) && !pin.shares().equals(plan.in(region));
+            case Intervention.Freeze freeze -> false;
+        });
     }
 
     /**

@@ -11,6 +11,7 @@ import dev.trimtab.core.control.World;
 import dev.trimtab.core.intervention.Intervention;
 import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.Shares;
+import dev.trimtab.core.spec.Automation;
 import dev.trimtab.core.spec.FailureClass;
 import dev.trimtab.core.status.RoundView;
 import dev.trimtab.operations.whatif.DryRun;
@@ -53,13 +54,36 @@ class InterventionPlanTest {
         assertThatThrownBy(plan::requireAllowed).hasMessageContaining("live-edge");
     }
 
+    @Test
+    void a_drain_or_pin_that_is_held_behind_a_waiting_failover_gets_a_warning() {
+        world.configure(Automation.RECOMMEND);
+        world.fail(A, FailureClass.STATUS);
+        world.run(Duration.ofSeconds(5));
+
+        assertThat(warnings(pin(A))).contains("this moves no users for now");
+        assertThat(warnings(drain(B))).contains("this moves no users for now");
+        assertThat(warnings(pin(B))).doesNotContain("keeps-share");
+        assertThat(warnings(drain(A))).doesNotContain("keeps-share");
+    }
+
+    private static String warnings(InterventionPlan plan) {
+        return plan.json().getJsonArray("warnings").encode();
+    }
+
+    private InterventionPlan pin(CdnId cdn) {
+        return plan(new Intervention.Pin("p1", WWW, Optional.empty(), Shares.inProportion(Map.of(cdn, 1L)), claim()));
+    }
+
     private InterventionPlan drain(CdnId cdn) {
-        Intervention drain = new Intervention.Drain("d1", cdn, new TreeSet<>(), new TreeSet<>(), claim());
+        return plan(new Intervention.Drain("d1", cdn, new TreeSet<>(), new TreeSet<>(), claim()));
+    }
+
+    private InterventionPlan plan(Intervention added) {
         List<Intervention> all = new ArrayList<>(world.interventions().get());
-        all.add(drain);
+        all.add(added);
         Optional<RoundView> round = world.loop().view();
         return new InterventionPlan(
-                drain, round.orElseThrow(), DryRun.decisions(round, all, world.now), new TreeMap<>(), new TreeMap<>());
+                added, round.orElseThrow(), DryRun.decisions(round, all, world.now), new TreeMap<>(), new TreeMap<>());
     }
 
     private Intervention.Claim claim() {
