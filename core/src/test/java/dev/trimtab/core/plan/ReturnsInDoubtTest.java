@@ -47,6 +47,9 @@ class ReturnsInDoubtTest {
         bench.after(Duration.ofSeconds(10));
 
         assertThat(bench.share(A)).isEqualTo(1_100);
+
+        bench.after(Duration.ofMinutes(5));
+        assertThat(bench.share(A)).isEqualTo(2_100);
     }
 
     @Test
