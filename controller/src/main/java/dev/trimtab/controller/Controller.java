@@ -254,7 +254,7 @@ final class Controller implements AutoCloseable {
                 store.audit(),
                 store::state,
                 journal,
-                proposed -> DryRun.decisions(loop.view(), proposed, clock.instant()),
+                (command, inForce) -> DryRun.about(command, loop.view(), inForce, clock.instant()),
                 new PlanApprovals(loop, failovers::approved),
                 new ListedRetirement(loop::view, store.plans(), providers, writes, journal, clock, environment.owner()),
                 new ConfirmedAdoption(

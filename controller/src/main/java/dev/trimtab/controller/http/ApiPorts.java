@@ -32,6 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -46,7 +47,7 @@ import java.util.stream.Stream;
  * @param view the newest round; empty before the first one
  * @param troubles problems that the round does not contain, such as those of configuration, cluster and disk
  * @param audit records each change before it is made
- * @param dryRun what would be decided for each name with only these interventions
+ * @param dryRun what would be decided about an intervention for each name, with only the listed ones in force
  * @param store the state of the store
  * @param replaced the records that adoptions have replaced
  * @param zoneFile a zone of the embedded DNS server as a zone file; empty when it has no such zone
@@ -68,7 +69,7 @@ public record ApiPorts(
         AuditTrail audit,
         Supplier<StoreState> store,
         EventJournal journal,
-        Function<List<Intervention>, SortedMap<SteeredName, Decision>> dryRun,
+        BiFunction<Intervention, List<Intervention>, SortedMap<SteeredName, Decision>> dryRun,
         PlanApproval approvals,
         Retirement retirement,
         RecordAdoption adopting,

@@ -45,7 +45,7 @@ record InterventionPlan(
 
     /** @param interventions all interventions that would be active then */
     static InterventionPlan of(Intervention of, RoundView round, List<Intervention> interventions, ApiPorts ports) {
-        TreeMap<SteeredName, Decision> decisions = new TreeMap<>(ports.dryRun().apply(interventions));
+        TreeMap<SteeredName, Decision> decisions = new TreeMap<>(ports.dryRun().apply(of, interventions));
         decisions.keySet().removeIf(name -> !affects(of, round, name));
         TreeMap<SteeredName, RuleResult> lastEdges = new TreeMap<>();
         TreeMap<SteeredName, Decision> heldBack = new TreeMap<>();
@@ -63,9 +63,11 @@ record InterventionPlan(
         }
         if (of instanceof Intervention.Freeze freeze && !freeze.claim().ended()) {
             heldBack.putAll(ports.dryRun()
-                    .apply(interventions.stream()
-                            .filter(one -> !(one instanceof Intervention.Freeze))
-                            .toList()));
+                    .apply(
+                            of,
+                            interventions.stream()
+                                    .filter(one -> !(one instanceof Intervention.Freeze))
+                                    .toList()));
             heldBack.entrySet().removeIf(one -> !holdsBack(freeze, round, one.getKey(), one.getValue()));
         }
         return new InterventionPlan(of, round, decisions, lastEdges, heldBack);
@@ -119,25 +121,9 @@ record InterventionPlan(
         }
     }
 
-    /**
-     * The safety rule that blocks the operator's own move, if any. Other blocked moves, such as the return of another
-     * CDN, do not count, because they are blocked without this intervention too.
-     */
-    private Optional<RuleResult> blockingRule(Decision decision) {
-        return decision.heldBy().filter(hold -> decision.move() == Move.OPERATOR && !drainsNoUsers(decision));
-    }
-
-    /** What a rule holds then is an older drain or pin. */
-    private boolean drainsNoUsers(Decision decision) {
-        return intervention instanceof Intervention.Drain drain
-                && decision.current()
-                        .filter(plan -> plan.shares().values().stream().allMatch(shares -> shares.of(drain.cdn()) == 0))
-                        .isPresent();
-    }
-
     private void refuseHeld() {
         JsonArray blockedBy = new JsonArray();
-        decisions.forEach((name, decision) -> blockingRule(decision)
+        decisions.forEach((name, decision) -> decision.refusal()
                 .ifPresent(
                         hold -> blockedBy.add(NameJson.ruling(Optional.of(hold)).put("name", name.value()))));
         if (!intervention.changesShares() || blockedBy.isEmpty()) {
@@ -218,7 +204,7 @@ record InterventionPlan(
         boolean allowed = !intervention.changesShares()
                 || (lastEdges.isEmpty()
                         && decisions.values().stream()
-                                .noneMatch(decision -> blockingRule(decision).isPresent()));
+                                .noneMatch(decision -> decision.refusal().isPresent()));
         JsonObject plan = new JsonObject()
                 .put("allowed", allowed)
                 .put("planDigest", digest())
@@ -301,13 +287,7 @@ record InterventionPlan(
                     : "automation is observe, so nothing is written";
             warnings.add(warning("mode-observe", name.value(), follows));
         }
-        if (heldBehindFailover(view, decision)) {
-            warnings.add(warning(
-                    "keeps-share",
-                    name.value(),
-                    "this moves no users for now; a failover waits, too: " + decision.sentence()));
-        } else if (intervention instanceof Intervention.Drain drain
-                && !drain.claim().ended()) {
+        if (intervention instanceof Intervention.Drain drain && !drain.claim().ended()) {
             kept(drain, view, decision).ifPresent(keeps -> warnings.add(warning("keeps-share", name.value(), keeps)));
         }
         if (!view.spec().steered()) {
@@ -326,31 +306,6 @@ record InterventionPlan(
                                 .knownGaps()
                                 .forEach(gap ->
                                         warnings.add(warning("known-gap", name.value(), target.cdn() + ": " + gap)))));
-    }
-
-    /**
-     * Whether a drain or pin asks for other shares, but the decision is about a failover that waits. An operator's move that
-     * can be written would come first.
-     */
-    private boolean heldBehindFailover(NameView view, Decision decision) {
-        Optional<Plan> published = view.publication().map(Publication::plan);
-        // On a follower, every move stands by, so none comes first.
-        return round.lease().isPresent()
-                && decision.move() == Move.ESCAPE
-                && !intervention.claim().ended()
-                && after(view, decision).equals(published)
-                && published.filter(this::asksForOtherShares).isPresent();
-    }
-
-    private boolean asksForOtherShares(Plan plan) {
-        return plan.shares().keySet().stream().anyMatch(region -> switch (intervention) {
-            case Intervention.Drain drain ->
-                drain.covers(plan.name(), region, drain.cdn())
-                        && plan.in(region).of(drain.cdn()) > 0;
-            case Intervention.Pin pin ->
-                pin.covers(plan.name(), region) && !pin.shares().equals(plan.in(region));
-            case Intervention.Freeze freeze -> false;
-        });
     }
 
     /**

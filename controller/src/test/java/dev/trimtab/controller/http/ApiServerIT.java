@@ -367,7 +367,7 @@ class ApiServerIT extends AgainstRunningApi {
                     api.audit,
                     api.store::get,
                     api.journal,
-                    Rounds::decide,
+                    (command, inForce) -> Rounds.decide(inForce),
                     new RunningApi.FakeApproval(api.done, Optional::empty),
                     new RunningApi.FakeRetirement(api.done),
                     (name, digest, actor) -> new RecordAdoption.Result.Refused("no"),

@@ -55,19 +55,45 @@ class InterventionPlanTest {
     }
 
     @Test
-    void a_drain_or_pin_that_is_held_behind_a_waiting_failover_gets_a_warning() {
+    void a_failover_that_waits_for_approval_hides_no_refusal() {
         world.configure(Automation.RECOMMEND);
+        assertOnlyMovesOffTheFailedEdgeAreAllowed();
+    }
+
+    @Test
+    void a_frozen_failover_hides_no_refusal() {
+        world.interventions()
+                .put(new Intervention.Freeze("f1", Optional.empty(), Intervention.Freeze.Scope.EVERYTHING, claim()));
+        assertOnlyMovesOffTheFailedEdgeAreAllowed();
+    }
+
+    private void assertOnlyMovesOffTheFailedEdgeAreAllowed() {
+        world.fail(A, FailureClass.STATUS);
+        world.run(Duration.ofSeconds(5));
+        assertThat(world.view().decision().failingWithUsers()).containsExactly(A);
+
+        assertThatThrownBy(pin(A)::requireAllowed).hasMessageContaining("live-edge");
+        assertThatThrownBy(drain(B)::requireAllowed).hasMessageContaining("live-edge");
+        assertThat(pin(B).json().getBoolean("allowed")).isTrue();
+        assertThat(drain(A).json().getBoolean("allowed")).isTrue();
+    }
+
+    @Test
+    void the_edge_that_a_waiting_failover_needs_cannot_be_drained_although_it_has_no_users() {
+        world.configure(Automation.RECOMMEND);
+        world.interventions()
+                .put(new Intervention.Drain(
+                        "d0",
+                        B,
+                        new TreeSet<>(),
+                        new TreeSet<>(),
+                        new Intervention.Claim(
+                                "operator", "maintenance", world.now, world.now.plusSeconds(5), new TreeSet<>())));
+        world.run(Duration.ofSeconds(10));
         world.fail(A, FailureClass.STATUS);
         world.run(Duration.ofSeconds(5));
 
-        assertThat(warnings(pin(A))).contains("this moves no users for now");
-        assertThat(warnings(drain(B))).contains("this moves no users for now");
-        assertThat(warnings(pin(B))).doesNotContain("keeps-share");
-        assertThat(warnings(drain(A))).doesNotContain("keeps-share");
-    }
-
-    private static String warnings(InterventionPlan plan) {
-        return plan.json().getJsonArray("warnings").encode();
+        assertThatThrownBy(drain(B)::requireAllowed).hasMessageContaining("is the last one");
     }
 
     private InterventionPlan pin(CdnId cdn) {
@@ -83,7 +109,11 @@ class InterventionPlanTest {
         all.add(added);
         Optional<RoundView> round = world.loop().view();
         return new InterventionPlan(
-                added, round.orElseThrow(), DryRun.decisions(round, all, world.now), new TreeMap<>(), new TreeMap<>());
+                added,
+                round.orElseThrow(),
+                DryRun.about(added, round, all, world.now),
+                new TreeMap<>(),
+                new TreeMap<>());
     }
 
     private Intervention.Claim claim() {

@@ -194,7 +194,7 @@ public final class RunningApi implements AutoCloseable {
                         audit,
                         store::get,
                         journal,
-                        wishes -> decide.get().apply(wishes),
+                        (command, inForce) -> decide.get().apply(inForce),
                         new FakeApproval(done, view::get),
                         new FakeRetirement(done),
                         (name, digest, actor) -> adopt(name, digest),

@@ -2,6 +2,7 @@ package dev.trimtab.core.control;
 
 import dev.trimtab.core.event.Event;
 import dev.trimtab.core.health.Verdict;
+import dev.trimtab.core.intervention.Intervention;
 import dev.trimtab.core.intervention.Interventions;
 import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.ProviderId;
@@ -105,11 +106,23 @@ public final class Reconciler {
     public static Candidate propose(NameState known, StepInput input) {
         // A new plan must not build on an outdated one.
         NameState state = WaitingPlan.reviewed(known.upTo(input.now()), input);
-        Situation situation = input.situation(state.memory());
-        Decider.Input asked = new Decider.Input(
-                situation, state.memory().changes(), context(state, input), input.approved(), input.fence());
+        Decider.Input asked = asked(state, input);
         Decider.Outcome outcome = decideAlone(state, asked);
         return new Candidate(state, input, asked, outcome, originsToOpen(asked, outcome));
+    }
+
+    /** For a dry run; see {@link Decider#about}. */
+    public static Decision about(Intervention command, NameState state, StepInput input) {
+        return Decider.about(command, asked(state.upTo(input.now()), input));
+    }
+
+    private static Decider.Input asked(NameState state, StepInput input) {
+        return new Decider.Input(
+                input.situation(state.memory()),
+                state.memory().changes(),
+                context(state, input),
+                input.approved(),
+                input.fence());
     }
 
     private static Decider.Outcome decideAlone(NameState state, Decider.Input asked) {

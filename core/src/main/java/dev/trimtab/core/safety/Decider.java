@@ -16,6 +16,7 @@ import dev.trimtab.core.plan.Planner;
 import dev.trimtab.core.plan.Situation;
 import dev.trimtab.core.plan.Why;
 import dev.trimtab.core.safety.Decision.Disposition;
+import dev.trimtab.core.spec.CdnKind;
 import dev.trimtab.core.spec.Fact;
 import dev.trimtab.core.spec.FailbackSpec;
 import dev.trimtab.core.spec.NameSpec;
@@ -23,9 +24,11 @@ import dev.trimtab.core.spec.SafetyRuleSpec;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -49,7 +52,7 @@ public final class Decider {
     private final List<Plan> tried = new ArrayList<>();
 
     /** The drains and pins that safety rules hold, the newest first. */
-    private final List<Decision> heldInterventions = new ArrayList<>();
+    private final SequencedMap<Intervention, Decision> heldInterventions = new LinkedHashMap<>();
 
     private Decider(Input input) {
         this.input = input;
@@ -107,15 +110,61 @@ public final class Decider {
         if (situation.settled()) {
             return kept(input, PlanReasons.configured(situation.current().orElseThrow()), AS_PLANNED);
         }
+        return withoutHeldInterventions(input).decide();
+    }
+
+    /**
+     * The decision about one intervention, even while other moves come first. Its {@link Decision#refusal} is never that of
+     * another one. If it moves nobody, the decision is about what happens next.
+     */
+    public static Decision about(Intervention command, Input input) {
+        Situation situation = input.situation();
+        List<Intervention> own = situation.interventions().active().stream()
+                .filter(one -> one.id().equals(command.id())
+                        && one.changesShares()
+                        && one.concerns(situation.name().name()))
+                .toList();
+        return own.isEmpty() || situation.current().isEmpty()
+                ? decide(input).decision()
+                : withoutHeldInterventions(input).about(own);
+    }
+
+    /** @param own one drain or pin, or the pins of a release with the configured weights */
+    private Decision about(List<Intervention> own) {
+        heldInterventions.keySet().retainAll(own);
+        if (!heldInterventions.isEmpty()) {
+            return heldInterventions.firstEntry().getValue();
+        }
+        Optional<Outcome> moves =
+                own.stream().anyMatch(this::asksForOtherShares) ? decide(Why.OPERATOR) : Optional.empty();
+        return moves.or(() -> Optional.of(firstWriteOrWait())
+                        .filter(next -> next.decision().refusal().isEmpty()))
+                .orElseGet(this::unchanged)
+                .decision();
+    }
+
+    private boolean asksForOtherShares(Intervention one) {
+        Plan published = situation.published();
+        return situation.regions().stream()
+                .filter(region -> covers(one, region))
+                .anyMatch(region -> switch (one) {
+                    case Intervention.Drain drain -> published.in(region).of(drain.cdn()) > 0;
+                    case Intervention.Pin pin -> !pin.shares().equals(published.in(region));
+                    case Intervention.Freeze freeze -> false;
+                });
+    }
+
+    private static Decider withoutHeldInterventions(Input input) {
+        Situation situation = input.situation();
         Decider all = new Decider(input);
         if (situation.current().isEmpty()
                 || !situation.interventions().changeSharesOf(situation.name().name())) {
-            return all.decide();
+            return all;
         }
         Decider rest = new Decider(
                 new Input(situation.with(all.inForce()), input.changes, input.context, input.approved, input.fence));
-        rest.heldInterventions.addAll(all.heldInterventions);
-        return rest.decide();
+        rest.heldInterventions.putAll(all.heldInterventions);
+        return rest;
     }
 
     /**
@@ -174,7 +223,7 @@ public final class Decider {
     private Optional<Outcome> decide(Why why) {
         Planner.Refused refused = Planner.Refused.NOTHING;
         Optional<Outcome> held = why == Why.OPERATOR
-                ? heldInterventions.stream()
+                ? heldInterventions.values().stream()
                         .reduce(Decision::and)
                         .map(all -> new Outcome(all, Optional.empty(), situation))
                 : Optional.empty();
@@ -212,11 +261,13 @@ public final class Decider {
             if (moves.base().isEmpty() || refused.regions().containsAll(moves.regions())) {
                 return held;
             }
-            Planner.Refused shorter = refused.beyond(shortening(moves, results, refused));
+            Planner.Refused shorter = refused.beyond(shortening(results, refused));
             // A failover already tries every target and region. Other moves may get further without some of them.
             boolean helps = !shorter.equals(refused)
                     && (why.move() == Move.ESCAPE
-                            || planner.propose(why, shorter).isPresent());
+                            || planner.propose(why, shorter)
+                                    .filter(other -> why != Why.OPERATOR || onlyOtherEdges(moves, other))
+                                    .isPresent());
             Planner.Refused next = helps ? shorter : refusing(moves, refused);
             if (next.equals(refused)) {
                 return held;
@@ -246,7 +297,7 @@ public final class Decider {
                     accepted.add(one.in(situation.name().name(), region));
                 }
             }
-            held.ifPresent(heldInterventions::addFirst);
+            held.ifPresent(decision -> heldInterventions.putFirst(one, decision));
             inForce.addAll(0, held.isPresent() ? accepted : List.of(one));
         }
         return new Interventions(inForce);
@@ -262,8 +313,7 @@ public final class Decider {
 
     private Optional<Decision> held(Intervention one, RegionId region, Interventions older) {
         Plan current = situation.published();
-        if (one instanceof Intervention.Drain drain && current.in(region).of(drain.cdn()) > 0) {
-            // The API refuses it, too.
+        if (one instanceof Intervention.Drain drain && needed(drain.cdn(), region)) {
             SortedMap<RegionId, SortedMap<CdnId, Verdict>> here =
                     new TreeMap<>(Map.of(region, situation.verdicts(region)));
             return LastEdge.against(drain, situation.spec(), situation.name(), here, situation.targetStates(), older)
@@ -277,6 +327,16 @@ public final class Decider {
             return refused(asked, toNewFault(pin, region).map(List::of).orElseGet(() -> SafetyReview.examine(review)));
         }
         return Optional.empty();
+    }
+
+    /** Whether a CDN has users in a region, or users of a failed one may have to go there. */
+    private boolean needed(CdnId cdn, RegionId region) {
+        Shares published = situation.published().in(region);
+        return published.of(cdn) > 0
+                || situation
+                        .probedVerdicts(region)
+                        .anyMatch(other -> other.state() == Verdict.State.UNHEALTHY
+                                && published.of(other.target().cdn()) > 0);
     }
 
     /** The decision about an operator's plan, if a rule holds it. */
@@ -354,9 +414,21 @@ public final class Decider {
                 .toList();
     }
 
-    /** The rules that hold a move, but may allow a smaller one. An operator's move is never shortened. */
-    private List<SafetyRuleSpec> shortening(Planner.Proposal moves, List<RuleResult> results, Planner.Refused refused) {
-        if (moves.why() == Why.OPERATOR || situation.oneAnswer()) {
+    /** Whether as many users leave, and no more go to an origin. A rule may divert an operator's move, but never shortens it. */
+    private boolean onlyOtherEdges(Planner.Proposal asked, Planner.Proposal diverted) {
+        return situation.regions().stream()
+                .allMatch(region -> diverted.plan().in(region).bp().entrySet().stream()
+                        .filter(share ->
+                                share.getValue() > asked.plan().in(region).of(share.getKey()))
+                        .map(Map.Entry::getKey)
+                        .allMatch(cdn -> !asked.losing(region).contains(cdn)
+                                && situation.name().target(cdn).isPresent()
+                                && situation.spec().cdn(cdn).kind() == CdnKind.EDGE));
+    }
+
+    /** The rules that hold a move, but may allow a smaller one. */
+    private List<SafetyRuleSpec> shortening(List<RuleResult> results, Planner.Refused refused) {
+        if (situation.oneAnswer()) {
             return List.of();
         }
         return situation.spec().safetyRules().stream()

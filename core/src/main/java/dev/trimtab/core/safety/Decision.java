@@ -89,6 +89,11 @@ public record Decision(
         return disposition == Disposition.HOLD;
     }
 
+    /** The rule that holds an operator's drain or pin. */
+    public Optional<RuleResult> refusal() {
+        return heldBy.filter(hold -> move == Move.OPERATOR);
+    }
+
     /** CDNs that lose share in at least one region. */
     public SortedSet<CdnId> loses() {
         TreeSet<CdnId> losing = new TreeSet<>();

@@ -1,6 +1,9 @@
 package dev.trimtab.operations.whatif;
 
+import dev.trimtab.core.control.NameState;
 import dev.trimtab.core.control.RecentMoves;
+import dev.trimtab.core.control.Reconciler;
+import dev.trimtab.core.control.StepInput;
 import dev.trimtab.core.intervention.Intervention;
 import dev.trimtab.core.intervention.Interventions;
 import dev.trimtab.core.name.SteeredName;
@@ -25,25 +28,36 @@ public final class DryRun {
 
     /** The decision for a name with this configuration. */
     public static Decision reconfigured(NameView name, NameSpec next, RoundView round, Instant now) {
-        return decision(name, next, round, Interventions.at(now, name.interventions()), now);
+        return Reconciler.step(state(name), input(name, next, round, Interventions.at(now, name.interventions()), now))
+                .decision();
     }
 
-    /** The decision for each name if these interventions were in force; empty before the first round. */
-    public static SortedMap<SteeredName, Decision> decisions(
-            Optional<RoundView> view, List<Intervention> interventions, Instant now) {
+    /**
+     * The decision about an intervention or its end, for each name; empty before the first round.
+     *
+     * @param interventions all that would be in force then
+     */
+    public static SortedMap<SteeredName, Decision> about(
+            Intervention command, Optional<RoundView> view, List<Intervention> interventions, Instant now) {
+        Interventions inForce = Interventions.at(now, interventions);
         TreeMap<SteeredName, Decision> decisions = new TreeMap<>();
         view.ifPresent(round -> round.names()
-                .forEach((name, seen) ->
-                        decisions.put(name, decision(seen, round, Interventions.at(now, interventions), now))));
+                .forEach((name, seen) -> decisions.put(
+                        name, Reconciler.about(command, state(seen), input(seen, seen.spec(), round, inForce, now)))));
         return decisions;
     }
 
-    /** The decision for a name if these interventions were in force. */
+    /** The next decision for a name if these interventions were in force. */
     public static Decision decision(NameView name, RoundView round, Interventions interventions, Instant now) {
-        return decision(name, name.spec(), round, interventions, now);
+        return Reconciler.step(state(name), input(name, name.spec(), round, interventions, now))
+                .decision();
     }
 
-    private static Decision decision(
+    private static NameState state(NameView name) {
+        return NameCopy.state(name).satisfied(name.context().satisfiedSince());
+    }
+
+    private static StepInput input(
             NameView name, NameSpec spec, RoundView round, Interventions interventions, Instant now) {
         // Only the thread of the control loop may read recent moves. Here no other name counts as moving.
         RecentFailovers recentFailovers = new RecentFailovers(
@@ -56,12 +70,11 @@ public final class DryRun {
                         List.copyOf(name.verdicts().keySet()),
                         name.division(),
                         round.lease().map(Leadership.Lease::fence))
-                .step(
-                        NameCopy.state(name).satisfied(name.context().satisfiedSince()),
+                .input(
                         name.verdicts(),
                         interventions,
+                        new TreeMap<>(),
                         name.context().withFailovers(recentFailovers),
-                        now)
-                .decision();
+                        now);
     }
 }

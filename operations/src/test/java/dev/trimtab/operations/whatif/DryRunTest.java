@@ -30,8 +30,8 @@ class DryRunTest {
                 new TreeSet<>(),
                 new Intervention.Claim("anna", "maintenance", world.now, world.now.plusSeconds(60), new TreeSet<>()));
 
-        Decision would =
-                DryRun.decisions(world.loop().view(), List.of(drain), world.now).get(WWW);
+        Decision would = DryRun.about(drain, world.loop().view(), List.of(drain), world.now)
+                .get(WWW);
 
         Shares shares = would.wanted().orElseThrow().in(RegionId.DEFAULT);
         assertThat(shares.of(A)).isZero();

@@ -14,7 +14,6 @@ import dev.trimtab.core.name.SteeredName;
 import dev.trimtab.core.observe.LoadSignals;
 import dev.trimtab.core.observe.ProbeResult;
 import dev.trimtab.core.observe.Reading;
-import dev.trimtab.core.plan.Move;
 import dev.trimtab.core.port.BypassGate;
 import dev.trimtab.core.safety.Decision;
 import dev.trimtab.core.safety.LastEdge;
@@ -236,9 +235,10 @@ public final class EngineRun {
         List<Intervention> all = new ArrayList<>(world.store().interventions().forSteering());
         all.add(intervention);
         Optional<String> rule = Optional.ofNullable(
-                        DryRun.decisions(controller.loop().view(), all, now()).get(name))
-                .filter(decision -> intervention.changesShares() && decision.move() == Move.OPERATOR)
-                .flatMap(Decision::heldBy)
+                        DryRun.about(intervention, controller.loop().view(), all, now())
+                                .get(name))
+                .filter(decision -> intervention.changesShares())
+                .flatMap(Decision::refusal)
                 .map(Object::toString);
         return rule.isEmpty() && intervention instanceof Intervention.Drain drain
                 ? seen().flatMap(view -> LastEdge.against(
