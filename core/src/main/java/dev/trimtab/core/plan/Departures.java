@@ -514,19 +514,32 @@ final class Departures {
                         .filter(to -> alternative(ending, to) && to.outlasts(ending))
                         .flatMap(to -> SignalGate.holds(to).stream())
                         .findFirst()
-                        .orElse(
-                                returnEmptiesOrigin()
-                                        ? "users of the origin return first"
-                                        : "no CDN that ends later is healthy and ready for users");
+                        .or(this::returnComesFirst)
+                        .orElse("no CDN that ends later is healthy and ready for users");
     }
 
-    /** Whether a target may take users of a CDN whose contract ends. Until its last day, there is time to wait for a healthy one. */
+    /**
+     * Whether a target may take users of a CDN whose contract ends. Until its last day, there is time to wait for a healthy one,
+     * and for the return to one that users have left.
+     */
     private boolean replaces(Target to, Target ending) {
-        boolean ready = (to.in() || !situation.frozen(Intervention.Freeze.Scope.RETURNS))
+        boolean ready = (to.in() || (to.returning() && to.returns().open()))
                 && to.returns().clean()
                 && situation.reached(to.returns().probedEnoughAt())
                 && SignalGate.holds(to).isEmpty();
-        return to.outlasts(ending) && ((ready && !returnEmptiesOrigin()) || ending.lastDayBegun());
+        return to.outlasts(ending) && ((ready && returnComesFirst().isEmpty()) || ending.lastDayBegun());
+    }
+
+    /** Why the end of a contract waits for a return. After the pause, one write is a step of both. */
+    private Optional<String> returnComesFirst() {
+        if (returnEmptiesOrigin()) {
+            return Optional.of("users of the origin return first");
+        }
+        return targets()
+                .filter(to ->
+                        to.state() instanceof TargetState.Returning last && situation.justStepped(last.steppedAt()))
+                .findFirst()
+                .map(to -> "the return to " + to + " has just taken a step");
     }
 
     /** Whether users are returning from an origin. Each partial move would put off their next step. */

@@ -101,8 +101,11 @@ final class GoalMoves {
                         ? GoalShares.of(situation, same, GoalMoves::staysAway, rules)
                         : goal();
         // Weights that break a rule may be a typo. Only users of an origin or a standby move up to its limit.
-        Predicate<Target> leaves = from ->
-                (rules.isEmpty() || from.standsIn()) && from.usable() && !awaitsReturn(from) && !savesOriginLoad(from);
+        Predicate<Target> leaves = from -> (rules.isEmpty() || from.standsIn())
+                && from.usable()
+                && !from.ending()
+                && !awaitsReturn(from)
+                && !savesOriginLoad(from);
         Plan byWeight = reachable.from(same, Shares.WHOLE, most, leaves);
         double part = rules.isEmpty()
                 ? part(same, byWeight, situation.use())
@@ -188,7 +191,7 @@ final class GoalMoves {
     /** What the last step of a return left over waits like another step, if the CDN has recovered only recently. */
     private boolean pausesAfterReturn(Target to) {
         return !situation.reached(to.verdict().sameUseSince().plus(failback.holdDownMax()))
-                && situation.probed(to.region()).noneMatch(Target::standsIn)
+                && !situation.anyStandsIn(to.region())
                 && situation
                         .changed()
                         .filter(last -> last.move() == Move.RETURN && situation.justStepped(last.at()))
@@ -250,7 +253,7 @@ final class GoalMoves {
     /** Whether a custom rule leaves no room for the next step of its return, while users wait on an origin or a standby. */
     private static boolean stoppedByRule(Target to) {
         return to.returning()
-                && to.situation().probed(to.region()).anyMatch(Target::standsIn)
+                && to.situation().anyStandsIn(to.region())
                 && to.situation().spec().safetyRules().stream()
                         .anyMatch(rule -> rule.shortens()
                                 && rule.cdn().equals(Optional.of(to.cdn()))
@@ -260,7 +263,7 @@ final class GoalMoves {
     /** Whether a target in use cannot take the users of an origin or a standby, and all others have their own shares and can take more. */
     private static boolean passedOver(Target target) {
         Situation situation = target.situation();
-        if (situation.probed(target.region()).noneMatch(Target::standsIn)) {
+        if (!situation.anyStandsIn(target.region())) {
             return false;
         }
         List<Target> others = situation

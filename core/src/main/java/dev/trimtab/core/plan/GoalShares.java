@@ -66,11 +66,8 @@ record GoalShares(Situation situation, Plan plan, boolean limited, boolean enoug
 
     /** Whether no limit is exceeded further, and no origin or standby gets more users. */
     private boolean servesAsWellAs(GoalShares other) {
-        return situation
-                                .limits()
-                                .fit(other.plan, plan, CapacityLimits.Use.LASTING)
-                                .part()
-                        == 1
+        CapacityLimits.Fit fit = situation.limits().fit(other.plan, plan, CapacityLimits.Use.LASTING);
+        return fit.part() == 1
                 && situation.allTargets().stream()
                         .noneMatch(to -> to.weight() == 0 && to.shareIn(plan) > to.shareIn(other.plan));
     }
@@ -107,7 +104,7 @@ record GoalShares(Situation situation, Plan plan, boolean limited, boolean enoug
         return target.state() instanceof TargetState.Away
                 && !target.standsIn()
                 && !target.returns().over(target.state())
-                && target.situation().probed(target.region()).anyMatch(Target::standsIn);
+                && target.situation().anyStandsIn(target.region());
     }
 
     /** Whether its verdict is HEALTHY, but its recent errors keep the hold-down from beginning. */
@@ -147,6 +144,12 @@ record GoalShares(Situation situation, Plan plan, boolean limited, boolean enoug
                     .targets(region)
                     .filter(target -> target.sorryPage() || target.leaving() || givesBack(target))
                     .forEach(target -> keep.remove(target.cdn()));
+            // So do those whom an ending CDN has taken from others. Users of an origin come first.
+            situation
+                    .targets(region)
+                    .filter(target -> target.ending() && !situation.originStandsIn(region))
+                    .forEach(target ->
+                            keep.computeIfPresent(target.cdn(), (cdn, bp) -> Math.min(bp, target.configuredBp())));
             for (CdnId cdn : to.stream().flatMap(List::stream).toList()) {
                 Target target = situation.target(region, cdn);
                 keep.remove(cdn);

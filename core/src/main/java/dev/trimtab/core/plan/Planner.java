@@ -412,14 +412,17 @@ public final class Planner {
         return Proposal.of(situation, why, base, plan, false).map(moves -> moves.withEarly(early));
     }
 
-    /** Latency is no reason to fill a reserve: other users would have to free it. Nor are moderate errors while another edge is full. */
+    /**
+     * Only errors and the last day of a contract are reasons to fill a reserve: other users would have to free it. Moderate errors
+     * are none while another edge is full.
+     */
     private CapacityLimits.Use use(Why why, List<Allocation.Users> leaving) {
         boolean minor = why == Why.RELIEF
                 && !situation.oneAnswer()
                 && leaving.stream()
                         .map(users ->
                                 situation.target(users.region(), users.from().orElseThrow()))
-                        .allMatch(from -> !from.ending() && (from.verdict().slowOnly() || relievesFullEdge(from)));
+                        .allMatch(from -> !from.lastDayBegun() && (!from.failsPartly() || relievesFullEdge(from)));
         return minor ? CapacityLimits.Use.WITH_RESERVE : situation.use();
     }
 

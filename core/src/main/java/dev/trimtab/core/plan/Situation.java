@@ -426,6 +426,11 @@ public record Situation(
         return new CapacityLimits(this);
     }
 
+    /** Whether an origin or a standby serves users of other targets. */
+    boolean anyStandsIn(RegionId region) {
+        return probed(region).anyMatch(Target::standsIn);
+    }
+
     /** Whether an origin serves users of other targets. */
     boolean originStandsIn(RegionId region) {
         return probed(region).anyMatch(target -> !target.edge() && target.standsIn());

@@ -2248,6 +2248,69 @@ class ExpectedSharesTest {
                 """)).isEqualTo(Map.of("b", 10000));
     }
 
+    @Test
+    void users_of_an_ending_cdn_return_with_a_small_first_step() {
+        assertThat(lastShares("""
+                settings default
+                edge a weight=50
+                edge b weight=50
+                1m ending b
+                2m fail a 100% *
+                4m fail a 0% *
+                end 28m
+                """)).containsEntry("a", 100);
+    }
+
+    @Test
+    void the_end_of_a_contract_does_not_replace_the_approval_of_a_return() {
+        assertThat(lastShares("""
+                settings default failback=manual
+                edge a weight=50
+                edge b weight=50
+                1m ending b
+                2m fail a 100% *
+                4m fail a 0% *
+                end 35m
+                """)).containsOnlyKeys("b");
+    }
+
+    @Test
+    void the_end_of_a_contract_does_not_refill_a_reserve() {
+        assertThat(lastShares("""
+                settings default
+                edge a weight=50 capacity=60%
+                edge b weight=50
+                1m ending b
+                10m demand 150%
+                end 18m
+                """)).containsEntry("a", 3800);
+    }
+
+    @Test
+    void a_drain_fills_a_cdn_up_to_its_rule_in_the_same_write() {
+        assertThat(lastShares("""
+                settings default
+                edge a weight=50 atMost=60%
+                edge b weight=50
+                edge c
+                30s freeze f everything until 20m
+                1m drain d b * until 20m
+                end 3m
+                """)).isEqualTo(Map.of("a", 6000, "c", 4000));
+    }
+
+    @Test
+    void a_rule_neither_shortens_a_drain_nor_diverts_it_to_the_origin() {
+        assertThat(lastShares("""
+                settings default
+                edge a weight=50 atMost=60%
+                edge b weight=50
+                origin o
+                1m drain d b * until 20m
+                end 3m
+                """)).isEqualTo(Map.of("a", 5000, "b", 5000));
+    }
+
     private static String alarms(String text) {
         return Judge.run(CaseText.read("region default 100%\n" + text)).alarms().toString();
     }

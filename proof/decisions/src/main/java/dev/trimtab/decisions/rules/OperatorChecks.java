@@ -27,6 +27,7 @@ final class OperatorChecks implements Check {
     private final Timer timer = new Timer();
     private final Left left = new Left();
     private final Set<String> touched = new HashSet<>();
+    private final Set<List<String>> mayNeedReturn = new HashSet<>();
 
     @Override
     public void check(Situation now, String region, Findings findings) {
@@ -79,20 +80,28 @@ final class OperatorChecks implements Check {
     }
 
     private void ending(Situation now, String region, Findings findings) {
+        boolean returnsWait = now.frozen(0, "returns")
+                || now.settings().failback().equals("manual")
+                || !now.settings().windowOpen(now.t());
         for (String cdn : now.all(Cdn.Kind.EDGE)) {
+            if (!now.works(region, cdn, 0) || now.drained(region, cdn, 0) || now.share(region, cdn) == 0) {
+                mayNeedReturn.add(List.of(region, cdn));
+            }
             // With the default budget, steps may wait for up to an hour.
             boolean due = now.ending(cdn)
                     && now.share(region, cdn) >= 100
                     && !now.changed(region)
                     && now.mayFailOver(region)
-                    && !now.frozen(0, "returns")
                     && now.settings().changesPerHour() > Settings.DEFAULT.changesPerHour();
             Optional<String> working = due
                     ? FailoverChecks.destination(
                             now,
                             region,
                             cdn,
-                            other -> !now.ending(other) && !now.badSignal(other, 0) && now.works(region, other, PROVEN))
+                            other -> !now.ending(other)
+                                    && !now.badSignal(other, 0)
+                                    && now.works(region, other, PROVEN)
+                                    && !(returnsWait && mayNeedReturn.contains(List.of(region, other))))
                     : Optional.empty();
             if (timer.exceeds(List.of(Rule.ENDING, region, cdn), working.isPresent(), now.t(), PROVEN)) {
                 String seen = "ending " + cdn + " keeps " + percent(now.share(region, cdn)) + " although "

@@ -30,7 +30,7 @@ final class ReturnChecks implements Check {
     public void check(Situation now, String region, Findings findings) {
         List<String> returning = left.returning(now, region);
         // After a failure of the DNS provider, earlier decisions are written late.
-        if (!returning.isEmpty() && !Left.forced(now, region, 60) && !Left.madeRoom(now, region) && now.writable()) {
+        if (!returning.isEmpty() && !Left.urgent(now, region, 60) && !Left.madeRoom(now, region) && now.writable()) {
             begins(now, region, returning.getFirst(), findings);
         }
         signals(now, region, findings);
@@ -39,13 +39,20 @@ final class ReturnChecks implements Check {
         }
     }
 
+    /** Whether a drain takes more users off a CDN than other regions move there to make room. */
+    private static boolean drainedElsewhere(Situation now, String cdn) {
+        return now.regions().stream().anyMatch(other -> now.drained(other, cdn, 0) && now.gained(other, cdn) < 0)
+                && now.load(cdn, now.split()) <= now.load(cdn, now.splitBefore());
+    }
+
     private static void signals(Situation now, String region, Findings findings) {
         for (String cdn : now.shares(region).keySet()) {
             if (now.gained(region, cdn) >= 100
                     && now.usersReportErrors(cdn, 3)
                     && !Left.urgent(now, region, CONSEQUENCES)
                     && !Left.full(now, region)
-                    && !Left.madeRoom(now, region)) {
+                    && !Left.madeRoom(now, region)
+                    && !drainedElsewhere(now, cdn)) {
                 findings.add(Rule.SIGNAL, at(now, region, cdn + " gets " + percent(now.gained(region, cdn)) + " more"));
             }
         }
