@@ -254,7 +254,7 @@ final class Controller implements AutoCloseable {
                 store.audit(),
                 store::state,
                 journal,
-                (command, inForce) -> DryRun.about(command, loop.view(), inForce, clock.instant()),
+                (command, inForce) -> DryRun.decideCommand(command, loop.view(), inForce, clock.instant()),
                 new PlanApprovals(loop, failovers::approved),
                 new ListedRetirement(loop::view, store.plans(), providers, writes, journal, clock, environment.owner()),
                 new ConfirmedAdoption(

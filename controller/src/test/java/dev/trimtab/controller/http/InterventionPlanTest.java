@@ -111,7 +111,7 @@ class InterventionPlanTest {
         return new InterventionPlan(
                 added,
                 round.orElseThrow(),
-                DryRun.about(added, round, all, world.now),
+                DryRun.decideCommand(added, round, all, world.now),
                 new TreeMap<>(),
                 new TreeMap<>());
     }

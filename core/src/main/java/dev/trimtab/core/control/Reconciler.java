@@ -111,9 +111,9 @@ public final class Reconciler {
         return new Candidate(state, input, asked, outcome, originsToOpen(asked, outcome));
     }
 
-    /** For a dry run; see {@link Decider#about}. */
-    public static Decision about(Intervention command, NameState state, StepInput input) {
-        return Decider.about(command, asked(state.upTo(input.now()), input));
+    /** For a dry run; see {@link Decider#decideCommand}. */
+    public static Decision decideCommand(Intervention command, NameState state, StepInput input) {
+        return Decider.decideCommand(command, asked(state.upTo(input.now()), input));
     }
 
     private static Decider.Input asked(NameState state, StepInput input) {

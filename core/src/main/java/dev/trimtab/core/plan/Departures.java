@@ -332,8 +332,7 @@ final class Departures {
 
     /** Users of drained targets. A drain needs no quorum, but no users are sent to a target that is known to fail. */
     List<Departure> drains() {
-        // If a rule refuses an edge, the drain is held instead of sending users to the origin.
-        boolean edgesOnly = targets().anyMatch(to -> to.edge() && refused.refuses(to));
+
         return each(from -> from.drain()
                 .filter(drain -> !from.lastResort())
                 .flatMap(drain -> leave(
@@ -342,9 +341,17 @@ final class Departures {
                         ranked(to -> !to.sorryPage()
                                 && !worseForDrained(to, from)
                                 && !awaitsVerdict(drain, to)
-                                && (to.edge() || !edgesOnly)),
+                                && !badDetour(from, to)),
                         () -> Optional.of(from + " is drained, but keeps " + from.shareInWords(from.heldBp())
                                 + ": no other target may take users"))));
+    }
+
+    /** If a rule keeps users off a target, a drain is held instead of sending them to the origin or to a doubtful edge. */
+    private boolean badDetour(Target from, Target to) {
+        boolean diverted =
+                !refused.shortening().isEmpty() || targets().anyMatch(other -> other.edge() && refused.refuses(other));
+        boolean doubtful = !from.unhealthy() && (!to.rested() || to.failsPartly());
+        return diverted && (!to.edge() || doubtful);
     }
 
     /** Whether drained users would get more errors. An edge with ORIGIN_FAULT may take those who are no better off now. */
@@ -411,6 +418,7 @@ final class Departures {
                 to -> !to.cdn().equals(full)
                         && !to.sorryPage()
                         && works.test(to)
+                        && !(recovered == Recovered.RESTED && badDetour(target(full), to))
                         && situation.reached(mayReturnFrom(to))
                         && allowed.test(to),
                 to -> to.healthy()
@@ -530,16 +538,17 @@ final class Departures {
         return to.outlasts(ending) && ((ready && returnComesFirst().isEmpty()) || ending.lastDayBegun());
     }
 
-    /** Why the end of a contract waits for a return. After the pause, one write is a step of both. */
+    /** Why the end of a contract waits for a return. Its steps count as those of the return, so they keep the same pause. */
     private Optional<String> returnComesFirst() {
         if (returnEmptiesOrigin()) {
             return Optional.of("users of the origin return first");
         }
         return targets()
-                .filter(to ->
-                        to.state() instanceof TargetState.Returning last && situation.justStepped(last.steppedAt()))
+                .filter(to -> to.state() instanceof TargetState.Returning last
+                        ? situation.justStepped(last.steppedAt())
+                        : to.returns().beginsNow())
                 .findFirst()
-                .map(to -> "the return to " + to + " has just taken a step");
+                .map(to -> "it waits for the next step of the return to " + to);
     }
 
     /** Whether users are returning from an origin. Each partial move would put off their next step. */
@@ -565,7 +574,9 @@ final class Departures {
 
     /** The largest share of a CDN whose contract ends. */
     private int endingBp(Target from) {
-        return inSteps(from) ? Math.max(0, from.heldBp() - situation.failback().stepMaxBp()) : 0;
+        return situation.oneAnswer()
+                ? 0
+                : Math.max(0, from.heldBp() - situation.failback().stepMaxBp());
     }
 
     /**

@@ -101,6 +101,7 @@ final class GoalMoves {
                         ? GoalShares.of(situation, same, GoalMoves::staysAway, rules)
                         : goal();
         // Weights that break a rule may be a typo. Only users of an origin or a standby move up to its limit.
+        // An ending CDN loses its users in steps, see Departures.
         Predicate<Target> leaves = from -> (rules.isEmpty() || from.standsIn())
                 && from.usable()
                 && !from.ending()

@@ -144,12 +144,13 @@ record GoalShares(Situation situation, Plan plan, boolean limited, boolean enoug
                     .targets(region)
                     .filter(target -> target.sorryPage() || target.leaving() || givesBack(target))
                     .forEach(target -> keep.remove(target.cdn()));
-            // So do those whom an ending CDN has taken from others. Users of an origin come first.
+            // An ending CDN keeps only its own users, so that those of a failover return. An origin empties first.
             situation
                     .targets(region)
                     .filter(target -> target.ending() && !situation.originStandsIn(region))
-                    .forEach(target ->
-                            keep.computeIfPresent(target.cdn(), (cdn, bp) -> Math.min(bp, target.configuredBp())));
+                    .forEach(target -> keep.computeIfPresent(
+                            target.cdn(),
+                            (cdn, bp) -> situation.oneAnswer() ? 0 : Math.min(bp, target.configuredBp())));
             for (CdnId cdn : to.stream().flatMap(List::stream).toList()) {
                 Target target = situation.target(region, cdn);
                 keep.remove(cdn);

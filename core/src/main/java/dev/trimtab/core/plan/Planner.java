@@ -413,8 +413,8 @@ public final class Planner {
     }
 
     /**
-     * Only errors and the last day of a contract are reasons to fill a reserve: other users would have to free it. Moderate errors
-     * are none while another edge is full.
+     * Only errors and the last day of a contract are reasons to fill a reserve: other users would have to free it. While another
+     * edge is full, only many errors are.
      */
     private CapacityLimits.Use use(Why why, List<Allocation.Users> leaving) {
         boolean minor = why == Why.RELIEF

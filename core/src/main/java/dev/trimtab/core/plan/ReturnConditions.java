@@ -158,6 +158,18 @@ final class ReturnConditions {
                 && doubt().isEmpty();
     }
 
+    /** Whether the first step of a return is due. One that has been due for two pauses has no room, or a rule holds it. */
+    boolean beginsNow() {
+        Duration most = failback.stepEvery().multipliedBy(2);
+        return target.state()
+                        .returnsAt()
+                        .filter(at -> !situation.reached(at.plus(most)))
+                        .isPresent()
+                && !asksFirst()
+                && open()
+                && mayGrow();
+    }
+
     /** Whether a return begins only with an operator's approval. It is offered between the steps of others, too. */
     boolean asksFirst() {
         return failback.mode() == FailbackSpec.Mode.MANUAL && target.state() instanceof TargetState.Away;

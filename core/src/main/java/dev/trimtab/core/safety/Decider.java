@@ -16,7 +16,6 @@ import dev.trimtab.core.plan.Planner;
 import dev.trimtab.core.plan.Situation;
 import dev.trimtab.core.plan.Why;
 import dev.trimtab.core.safety.Decision.Disposition;
-import dev.trimtab.core.spec.CdnKind;
 import dev.trimtab.core.spec.Fact;
 import dev.trimtab.core.spec.FailbackSpec;
 import dev.trimtab.core.spec.NameSpec;
@@ -114,10 +113,10 @@ public final class Decider {
     }
 
     /**
-     * The decision about one intervention, even while other moves come first. Its {@link Decision#refusal} is never that of
-     * another one. If it moves nobody, the decision is about what happens next.
+     * The decision about one intervention, even while other moves come first. If it moves nobody, the decision is
+     * about what happens next.
      */
-    public static Decision about(Intervention command, Input input) {
+    public static Decision decideCommand(Intervention command, Input input) {
         Situation situation = input.situation();
         List<Intervention> own = situation.interventions().active().stream()
                 .filter(one -> one.id().equals(command.id())
@@ -126,21 +125,49 @@ public final class Decider {
                 .toList();
         return own.isEmpty() || situation.current().isEmpty()
                 ? decide(input).decision()
-                : withoutHeldInterventions(input).about(own);
+                : withoutHeldInterventions(input).decideCommand(own);
     }
 
     /** @param own one drain or pin, or the pins of a release with the configured weights */
-    private Decision about(List<Intervention> own) {
+    private Decision decideCommand(List<Intervention> own) {
+        // What rules hold of other commands must not refuse this one.
         heldInterventions.keySet().retainAll(own);
-        if (!heldInterventions.isEmpty()) {
-            return heldInterventions.firstEntry().getValue();
+        Optional<Decision> held =
+                heldInterventions.values().stream().findFirst().or(() -> blocksFailover(own.getFirst()));
+        if (held.isPresent()) {
+            return held.get();
         }
         Optional<Outcome> moves =
                 own.stream().anyMatch(this::asksForOtherShares) ? decide(Why.OPERATOR) : Optional.empty();
-        return moves.or(() -> Optional.of(firstWriteOrWait())
-                        .filter(next -> next.decision().refusal().isEmpty()))
-                .orElseGet(this::unchanged)
-                .decision();
+        if (moves.isPresent()) {
+            return moves.get().decision();
+        }
+        Decision next = firstWriteOrWait().decision();
+        return next.refusal().isEmpty() ? next : unchanged().decision();
+    }
+
+    /** Refuses a new drain of the last edge that users of a failed target could go to. Once accepted, such a drain stands. */
+    private Optional<Decision> blocksFailover(Intervention command) {
+        if (!(command instanceof Intervention.Drain drain)) {
+            return Optional.empty();
+        }
+        Plan published = situation.published();
+        TreeMap<RegionId, SortedMap<CdnId, Verdict>> waiting = new TreeMap<>(situation.verdicts());
+        waiting.values()
+                .removeIf(verdicts -> verdicts.values().stream()
+                        .noneMatch(verdict -> verdict.state() == Verdict.State.UNHEALTHY
+                                && published
+                                                .in(verdict.region())
+                                                .of(verdict.target().cdn())
+                                        > 0));
+        return LastEdge.against(
+                        drain,
+                        situation.spec(),
+                        situation.name(),
+                        waiting,
+                        situation.targetStates(),
+                        situation.interventions())
+                .flatMap(hold -> refused(published, List.of(hold)));
     }
 
     private boolean asksForOtherShares(Intervention one) {
@@ -266,7 +293,7 @@ public final class Decider {
             boolean helps = !shorter.equals(refused)
                     && (why.move() == Move.ESCAPE
                             || planner.propose(why, shorter)
-                                    .filter(other -> why != Why.OPERATOR || onlyOtherEdges(moves, other))
+                                    .filter(other -> why != Why.OPERATOR || diverts(moves, other))
                                     .isPresent());
             Planner.Refused next = helps ? shorter : refusing(moves, refused);
             if (next.equals(refused)) {
@@ -313,7 +340,7 @@ public final class Decider {
 
     private Optional<Decision> held(Intervention one, RegionId region, Interventions older) {
         Plan current = situation.published();
-        if (one instanceof Intervention.Drain drain && needed(drain.cdn(), region)) {
+        if (one instanceof Intervention.Drain drain && current.in(region).of(drain.cdn()) > 0) {
             SortedMap<RegionId, SortedMap<CdnId, Verdict>> here =
                     new TreeMap<>(Map.of(region, situation.verdicts(region)));
             return LastEdge.against(drain, situation.spec(), situation.name(), here, situation.targetStates(), older)
@@ -327,16 +354,6 @@ public final class Decider {
             return refused(asked, toNewFault(pin, region).map(List::of).orElseGet(() -> SafetyReview.examine(review)));
         }
         return Optional.empty();
-    }
-
-    /** Whether a CDN has users in a region, or users of a failed one may have to go there. */
-    private boolean needed(CdnId cdn, RegionId region) {
-        Shares published = situation.published().in(region);
-        return published.of(cdn) > 0
-                || situation
-                        .probedVerdicts(region)
-                        .anyMatch(other -> other.state() == Verdict.State.UNHEALTHY
-                                && published.of(other.target().cdn()) > 0);
     }
 
     /** The decision about an operator's plan, if a rule holds it. */
@@ -414,16 +431,12 @@ public final class Decider {
                 .toList();
     }
 
-    /** Whether as many users leave, and no more go to an origin. A rule may divert an operator's move, but never shortens it. */
-    private boolean onlyOtherEdges(Planner.Proposal asked, Planner.Proposal diverted) {
-        return situation.regions().stream()
-                .allMatch(region -> diverted.plan().in(region).bp().entrySet().stream()
-                        .filter(share ->
-                                share.getValue() > asked.plan().in(region).of(share.getKey()))
-                        .map(Map.Entry::getKey)
-                        .allMatch(cdn -> !asked.losing(region).contains(cdn)
-                                && situation.name().target(cdn).isPresent()
-                                && situation.spec().cdn(cdn).kind() == CdnKind.EDGE));
+    /** Whether another target takes users whom a rule keeps out. Otherwise the rule holds the whole drain, and the operator decides. */
+    private static boolean diverts(Planner.Proposal asked, Planner.Proposal limited) {
+        return limited.regions().stream()
+                .anyMatch(region -> limited.gaining(region).stream()
+                        .anyMatch(cdn -> limited.plan().in(region).of(cdn)
+                                > asked.plan().in(region).of(cdn)));
     }
 
     /** The rules that hold a move, but may allow a smaller one. */

@@ -37,13 +37,15 @@ public final class DryRun {
      *
      * @param interventions all that would be in force then
      */
-    public static SortedMap<SteeredName, Decision> about(
+    public static SortedMap<SteeredName, Decision> decideCommand(
             Intervention command, Optional<RoundView> view, List<Intervention> interventions, Instant now) {
         Interventions inForce = Interventions.at(now, interventions);
         TreeMap<SteeredName, Decision> decisions = new TreeMap<>();
         view.ifPresent(round -> round.names()
                 .forEach((name, seen) -> decisions.put(
-                        name, Reconciler.about(command, state(seen), input(seen, seen.spec(), round, inForce, now)))));
+                        name,
+                        Reconciler.decideCommand(
+                                command, state(seen), input(seen, seen.spec(), round, inForce, now)))));
         return decisions;
     }
 

@@ -30,7 +30,7 @@ class DryRunTest {
                 new TreeSet<>(),
                 new Intervention.Claim("anna", "maintenance", world.now, world.now.plusSeconds(60), new TreeSet<>()));
 
-        Decision would = DryRun.about(drain, world.loop().view(), List.of(drain), world.now)
+        Decision would = DryRun.decideCommand(drain, world.loop().view(), List.of(drain), world.now)
                 .get(WWW);
 
         Shares shares = would.wanted().orElseThrow().in(RegionId.DEFAULT);

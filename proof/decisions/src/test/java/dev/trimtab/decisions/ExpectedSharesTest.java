@@ -2311,6 +2311,76 @@ class ExpectedSharesTest {
                 """)).isEqualTo(Map.of("a", 5000, "b", 5000));
     }
 
+    @Test
+    void an_accepted_drain_stands_when_its_cdn_becomes_the_last_edge() {
+        assertThat(lastShares("""
+                settings default
+                edge a weight=50
+                edge b weight=50
+                1m fail b 100% *
+                8m fail a 100% *
+                10m drain d b * until 90m
+                15m fail b 0% *
+                end 20m
+                """)).containsOnlyKeys("a");
+    }
+
+    @Test
+    void a_rule_does_not_divert_a_drain_to_a_cdn_with_errors() {
+        assertThat(lastShares("""
+                settings default
+                edge a weight=50 atMost=60%
+                edge b weight=50
+                edge c
+                1m fail c 30% *
+                10m drain d b * until 60m
+                end 12m
+                """)).containsOnlyKeys("a", "b");
+    }
+
+    @Test
+    void a_diverted_drain_makes_no_room_on_the_origin() {
+        assertThat(lastShares("""
+                settings default
+                edge a weight=50 atMost=60%
+                edge b weight=50
+                edge c capacity=20%
+                origin o
+                1m drain d b * until 60m
+                end 5m
+                """)).isEqualTo(Map.of("a", 6000, "b", 2000, "c", 2000));
+    }
+
+    @Test
+    void the_end_of_a_contract_lets_a_second_return_begin() {
+        assertThat(lastShares("""
+                settings default
+                edge a weight=20
+                edge b weight=20
+                edge c weight=20
+                edge e weight=40
+                1m fail a 100% *
+                3m fail a 0% *
+                1m fail c 100% *
+                5m fail c 0% *
+                22m ending b
+                end 30m
+                """)).containsKey("c");
+    }
+
+    @Test
+    void an_ending_standby_loses_its_users_in_steps() {
+        assertThat(lastShares("""
+                settings default
+                edge a weight=100
+                edge b
+                1m fail a 100% *
+                3m fail a 0% *
+                10m ending b
+                end 30m
+                """)).containsEntry("a", 1100);
+    }
+
     private static String alarms(String text) {
         return Judge.run(CaseText.read("region default 100%\n" + text)).alarms().toString();
     }

@@ -299,7 +299,7 @@ final class InjectedFaults {
         List<Intervention> all =
                 new ArrayList<>(engine.world().store().interventions().all());
         all.add(drain);
-        Decision decision = DryRun.about(drain, engine.view(), all, at).get(name);
+        Decision decision = DryRun.decideCommand(drain, engine.view(), all, at).get(name);
         boolean held = decision != null && (decision.holds() || decision.keeps());
         if (held) {
             refused.add("drain " + target);

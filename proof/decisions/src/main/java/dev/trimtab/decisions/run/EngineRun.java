@@ -235,7 +235,7 @@ public final class EngineRun {
         List<Intervention> all = new ArrayList<>(world.store().interventions().forSteering());
         all.add(intervention);
         Optional<String> rule = Optional.ofNullable(
-                        DryRun.about(intervention, controller.loop().view(), all, now())
+                        DryRun.decideCommand(intervention, controller.loop().view(), all, now())
                                 .get(name))
                 .filter(decision -> intervention.changesShares())
                 .flatMap(Decision::refusal)
