@@ -350,7 +350,9 @@ final class Departures {
     private boolean badDetour(Target from, Target to) {
         boolean diverted =
                 !refused.shortening().isEmpty() || targets().anyMatch(other -> other.edge() && refused.refuses(other));
-        boolean doubtful = !from.unhealthy() && (!to.rested() || to.failsPartly());
+        boolean canWait =
+                from.usable() && !from.failsPartly() && SignalGate.errors(from).isEmpty();
+        boolean doubtful = to.failsPartly() ? !from.unhealthy() : canWait && !to.rested();
         return diverted && (!to.edge() || doubtful);
     }
 
@@ -490,7 +492,9 @@ final class Departures {
         return leave(
                 from,
                 from.heldBp() - keepsBp,
-                ranked(to -> alternative(from, to) && takes.test(to), Departures::takesByWeight),
+                ranked(
+                        to -> alternative(from, to) && takes.test(to),
+                        to -> takesByWeight(to) || (from.ending() && successor(to))),
                 () -> whyNot.get().map(why -> from + " gives up no users: " + why));
     }
 
@@ -528,14 +532,21 @@ final class Departures {
 
     /**
      * Whether a target may take users of a CDN whose contract ends. Until its last day, there is time to wait for a healthy one,
-     * and for the return to one that users have left.
+     * and for the return to one that has failed.
      */
     private boolean replaces(Target to, Target ending) {
-        boolean ready = (to.in() || (to.returning() && to.returns().open()))
+        boolean ready = (to.in() || (to.returning() && to.returns().open()) || successor(to))
                 && to.returns().clean()
                 && situation.reached(to.returns().probedEnoughAt())
                 && SignalGate.holds(to).isEmpty();
         return to.outlasts(ending) && ((ready && returnComesFirst().isEmpty()) || ending.lastDayBegun());
+    }
+
+    /** Whether a CDN waits for users although it has not failed, as a new one does. It needs no approval to replace another. */
+    private boolean successor(Target to) {
+        return to.state() instanceof TargetState.Out
+                && !to.standing().afterFault()
+                && !situation.frozen(Intervention.Freeze.Scope.RETURNS);
     }
 
     /** Why the end of a contract waits for a return. Its steps count as those of the return, so they keep the same pause. */
@@ -543,12 +554,9 @@ final class Departures {
         if (returnEmptiesOrigin()) {
             return Optional.of("users of the origin return first");
         }
-        return targets()
-                .filter(to -> to.state() instanceof TargetState.Returning last
-                        ? situation.justStepped(last.steppedAt())
-                        : to.returns().beginsNow())
-                .findFirst()
-                .map(to -> "it waits for the next step of the return to " + to);
+        boolean waits = situation.justReturned()
+                || situation.allTargets().stream().anyMatch(to -> to.returns().beginsNow());
+        return waits ? Optional.of("it waits for the next step of a return") : Optional.empty();
     }
 
     /** Whether users are returning from an origin. Each partial move would put off their next step. */

@@ -193,10 +193,7 @@ final class GoalMoves {
     private boolean pausesAfterReturn(Target to) {
         return !situation.reached(to.verdict().sameUseSince().plus(failback.holdDownMax()))
                 && !situation.anyStandsIn(to.region())
-                && situation
-                        .changed()
-                        .filter(last -> last.move() == Move.RETURN && situation.justStepped(last.at()))
-                        .isPresent();
+                && situation.justReturned();
     }
 
     /** Notes the targets in use that their health or their signals keep from getting more users. */

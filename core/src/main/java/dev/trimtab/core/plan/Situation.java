@@ -374,6 +374,12 @@ public record Situation(
         return !reached(at.plus(failback().stepEvery()));
     }
 
+    /** Whether the last change was a step of a return, and the pause after it lasts. */
+    boolean justReturned() {
+        return changed.filter(last -> last.move() == Move.RETURN && justStepped(last.at()))
+                .isPresent();
+    }
+
     /** Whether any remembered state matches, in any region. */
     boolean anyState(Predicate<TargetState> which) {
         return targetStates.byRegionAndCdn().values().stream()

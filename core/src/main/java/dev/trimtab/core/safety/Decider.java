@@ -289,11 +289,12 @@ public final class Decider {
                 return held;
             }
             Planner.Refused shorter = refused.beyond(shortening(results, refused));
+            boolean needsDetour = why == Why.OPERATOR && refused.shortening().isEmpty();
             // A failover already tries every target and region. Other moves may get further without some of them.
             boolean helps = !shorter.equals(refused)
                     && (why.move() == Move.ESCAPE
                             || planner.propose(why, shorter)
-                                    .filter(other -> why != Why.OPERATOR || diverts(moves, other))
+                                    .filter(other -> !needsDetour || diverts(moves, other))
                                     .isPresent());
             Planner.Refused next = helps ? shorter : refusing(moves, refused);
             if (next.equals(refused)) {
@@ -431,7 +432,7 @@ public final class Decider {
                 .toList();
     }
 
-    /** Whether another target takes users whom a rule keeps out. Otherwise the rule holds the whole drain, and the operator decides. */
+    /** Whether, in any region, another target takes users whom a rule keeps out. Otherwise the rule holds the whole drain. */
     private static boolean diverts(Planner.Proposal asked, Planner.Proposal limited) {
         return limited.regions().stream()
                 .anyMatch(region -> limited.gaining(region).stream()

@@ -2381,6 +2381,48 @@ class ExpectedSharesTest {
                 """)).containsEntry("a", 1100);
     }
 
+    @Test
+    void a_drain_of_a_cdn_with_errors_may_be_diverted_to_one_in_its_hold_down() {
+        assertThat(lastShares("""
+                settings default
+                edge a weight=40
+                edge b weight=40 atMost=60%
+                edge c weight=20
+                1m fail c 100% *
+                2m fail c 0% *
+                10m signal a 60%
+                10m signal b 0%
+                10m signal c 0%
+                12m drain d a * for 1h
+                end 14m
+                """)).containsOnlyKeys("b", "c");
+    }
+
+    @Test
+    void a_diverted_drain_fills_two_cdns_up_to_their_rules() {
+        assertThat(lastShares("""
+                settings default
+                edge a weight=40
+                edge b weight=40 atMost=55%
+                edge c weight=20 atMost=40%
+                2m drain d a * for 1h
+                end 4m
+                """)).isEqualTo(Map.of("a", 500, "b", 5500, "c", 4000));
+    }
+
+    @Test
+    void a_new_cdn_replaces_an_ending_one_without_approval_and_before_a_standby() {
+        assertThat(lastShares("""
+                settings default failback=manual
+                edge a weight=100
+                edge b weight=0
+                edge s weight=0
+                1m ending a
+                1m weight b 100
+                end 8m
+                """)).isEqualTo(Map.of("a", 8000, "b", 2000));
+    }
+
     private static String alarms(String text) {
         return Judge.run(CaseText.read("region default 100%\n" + text)).alarms().toString();
     }
