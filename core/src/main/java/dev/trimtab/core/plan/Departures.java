@@ -332,7 +332,6 @@ final class Departures {
 
     /** Users of drained targets. A drain needs no quorum, but no users are sent to a target that is known to fail. */
     List<Departure> drains() {
-
         return each(from -> from.drain()
                 .filter(drain -> !from.lastResort())
                 .flatMap(drain -> leave(

@@ -153,13 +153,9 @@ public final class Decider {
         }
         Plan published = situation.published();
         TreeMap<RegionId, SortedMap<CdnId, Verdict>> waiting = new TreeMap<>(situation.verdicts());
-        waiting.values()
-                .removeIf(verdicts -> verdicts.values().stream()
-                        .noneMatch(verdict -> verdict.state() == Verdict.State.UNHEALTHY
-                                && published
-                                                .in(verdict.region())
-                                                .of(verdict.target().cdn())
-                                        > 0));
+        Predicate<Verdict> failedWithUsers = verdict -> verdict.state() == Verdict.State.UNHEALTHY
+                && published.in(verdict.region()).of(verdict.target().cdn()) > 0;
+        waiting.values().removeIf(verdicts -> verdicts.values().stream().noneMatch(failedWithUsers));
         return LastEdge.against(
                         drain,
                         situation.spec(),
