@@ -525,7 +525,7 @@ final class Departures {
                         .filter(to -> alternative(ending, to) && to.outlasts(ending))
                         .flatMap(to -> SignalGate.holds(to).stream())
                         .findFirst()
-                        .or(this::returnComesFirst)
+                        .or(this::othersComeFirst)
                         .orElse("no CDN that ends later is healthy and ready for users");
     }
 
@@ -538,7 +538,7 @@ final class Departures {
                 && to.returns().clean()
                 && situation.reached(to.returns().probedEnoughAt())
                 && SignalGate.holds(to).isEmpty();
-        return to.outlasts(ending) && ((ready && returnComesFirst().isEmpty()) || ending.lastDayBegun());
+        return to.outlasts(ending) && ((ready && othersComeFirst().isEmpty()) || ending.lastDayBegun());
     }
 
     /** Whether a CDN waits for users although it has not failed, as a new one does. It needs no approval to replace another. */
@@ -548,8 +548,11 @@ final class Departures {
                 && !situation.frozen(Intervention.Freeze.Scope.RETURNS);
     }
 
-    /** Why the end of a contract waits for a return. Its steps count as those of the return, so they keep the same pause. */
-    private Optional<String> returnComesFirst() {
+    /** Why the end of a contract waits: a failover needs the room, or a return shares its pause between steps. */
+    private Optional<String> othersComeFirst() {
+        if (targets().anyMatch(other -> other.unhealthy() && other.heldBp() > 0)) {
+            return Optional.of("users of a failing target move first");
+        }
         if (returnEmptiesOrigin()) {
             return Optional.of("users of the origin return first");
         }

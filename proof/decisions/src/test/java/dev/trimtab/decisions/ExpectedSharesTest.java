@@ -2423,6 +2423,21 @@ class ExpectedSharesTest {
                 """)).isEqualTo(Map.of("a", 8000, "b", 2000));
     }
 
+    @Test
+    void the_end_of_a_contract_leaves_room_at_the_origin_to_a_failover() {
+        assertThat(lastShares("""
+                settings fast probes=2
+                edge a weight=50 warm=90% cold=40%
+                edge b weight=10 warm=90% cold=40%
+                edge c capacity=30% warm=95% cold=40% standby=1%
+                origin o capacity=20% gate
+                4m pin p default a=90%,b=10% until 12m
+                11m ending b
+                14m52s fail a 100% *
+                end 16m20s
+                """)).doesNotContainKey("a");
+    }
+
     private static String alarms(String text) {
         return Judge.run(CaseText.read("region default 100%\n" + text)).alarms().toString();
     }
