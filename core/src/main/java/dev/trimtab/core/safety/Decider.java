@@ -113,8 +113,8 @@ public final class Decider {
     }
 
     /**
-     * The decision about one intervention, even while other moves come first. If it moves nobody, the decision is
-     * about what happens next.
+     * Decides whether one intervention is written or held, even while a failover waits. If it changes no shares, this
+     * returns the name's next decision.
      */
     public static Decision decideCommand(Intervention command, Input input) {
         Situation situation = input.situation();
@@ -130,7 +130,7 @@ public final class Decider {
 
     /** @param own one drain or pin, or the pins of a release with the configured weights */
     private Decision decideCommand(List<Intervention> own) {
-        // What rules hold of other commands must not refuse this one.
+        // Other held drains and pins are no reason to refuse this one.
         heldInterventions.keySet().retainAll(own);
         Optional<Decision> held =
                 heldInterventions.values().stream().findFirst().or(() -> blocksFailover(own.getFirst()));

@@ -2300,7 +2300,7 @@ class ExpectedSharesTest {
     }
 
     @Test
-    void a_rule_neither_shortens_a_drain_nor_diverts_it_to_the_origin() {
+    void a_rule_holds_the_whole_drain_if_only_the_origin_has_room() {
         assertThat(lastShares("""
                 settings default
                 edge a weight=50 atMost=60%
