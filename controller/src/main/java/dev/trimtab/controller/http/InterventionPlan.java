@@ -33,7 +33,7 @@ import java.util.stream.Stream;
  * The effects of an intervention or of its end.
  *
  * @param decisions the decisions for the names that it concerns
- * @param lastEdges names that a drain would leave without a usable edge, with the reason
+ * @param lastEdges refusals of a drain that the API reports as a conflict
  * @param heldBack changes that automation would write now without any freeze, and that this freeze prevents
  */
 record InterventionPlan(
@@ -54,12 +54,8 @@ record InterventionPlan(
                 .anyMatch(other ->
                         other instanceof Intervention.Drain && !other.id().equals(of.id()));
         if (others && of instanceof Intervention.Drain drain && !drain.claim().ended()) {
-            Interventions inForce = Interventions.at(ports.clock().instant(), interventions);
-            decisions.keySet().forEach(name -> {
-                NameView seen = Objects.requireNonNull(round.names().get(name));
-                LastEdge.against(drain, round.spec(), seen.spec(), seen.verdicts(), seen.targetStates(), inForce)
-                        .ifPresent(hold -> lastEdges.put(name, hold));
-            });
+            decisions.forEach(
+                    (name, decision) -> LastEdge.refusalIn(decision).ifPresent(hold -> lastEdges.put(name, hold)));
         }
         if (of instanceof Intervention.Freeze freeze && !freeze.claim().ended()) {
             heldBack.putAll(ports.dryRun()
@@ -184,10 +180,7 @@ record InterventionPlan(
             NameView view = round.names().get(name);
             if (view != null) {
                 after(view, decision).ifPresent(plan -> destinations.addAll(Destination.of(view, plan)));
-                JsonObject change = change(view, decision);
-                Optional.ofNullable(lastEdges.get(name))
-                        .ifPresent(hold -> change.put("ruling", NameJson.ruling(Optional.of(hold))));
-                names.add(change);
+                names.add(change(view, decision));
                 warn(view, decision, warnings);
             }
         });
@@ -202,9 +195,8 @@ record InterventionPlan(
         }
         destinations.stream().filter(Destination::worse).forEach(to -> warnings.add(failing(to, round.at())));
         boolean allowed = !intervention.changesShares()
-                || (lastEdges.isEmpty()
-                        && decisions.values().stream()
-                                .noneMatch(decision -> decision.refusal().isPresent()));
+                || decisions.values().stream()
+                        .noneMatch(decision -> decision.refusal().isPresent());
         JsonObject plan = new JsonObject()
                 .put("allowed", allowed)
                 .put("planDigest", digest())

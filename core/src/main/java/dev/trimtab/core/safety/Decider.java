@@ -25,7 +25,6 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
@@ -123,6 +122,22 @@ public final class Decider {
                         && one.changesShares()
                         && one.concerns(situation.name().name()))
                 .toList();
+        if (!own.isEmpty() && own.getFirst() instanceof Intervention.Drain drain) {
+            Optional<RuleResult> hold = LastEdge.refuses(drain, situation);
+            if (hold.isPresent()) {
+                Optional<Plan> same = situation.current().map(any -> situation.withoutRemovedRegions());
+                return new Decision(
+                        situation.current(),
+                        same,
+                        Move.OPERATOR,
+                        hold,
+                        Disposition.HOLD,
+                        hold.get().reason(),
+                        situation.now(),
+                        situation.verdicts(),
+                        List.of(hold.get()));
+            }
+        }
         return own.isEmpty() || situation.current().isEmpty()
                 ? decide(input).decision()
                 : withoutHeldInterventions(input).decideCommand(own);
@@ -132,10 +147,8 @@ public final class Decider {
     private Decision decideCommand(List<Intervention> own) {
         // Other held drains and pins are no reason to refuse this one.
         heldInterventions.keySet().retainAll(own);
-        Optional<Decision> held =
-                heldInterventions.values().stream().findFirst().or(() -> blocksFailover(own.getFirst()));
-        if (held.isPresent()) {
-            return held.get();
+        if (!heldInterventions.isEmpty()) {
+            return heldInterventions.firstEntry().getValue();
         }
         Optional<Outcome> moves =
                 own.stream().anyMatch(this::asksForOtherShares) ? decide(Why.OPERATOR) : Optional.empty();
@@ -144,26 +157,6 @@ public final class Decider {
         }
         Decision next = firstWriteOrWait().decision();
         return next.refusal().isEmpty() ? next : unchanged().decision();
-    }
-
-    /** Refuses a new drain of the last edge that users of a failed target could go to. Once accepted, such a drain stands. */
-    private Optional<Decision> blocksFailover(Intervention command) {
-        if (!(command instanceof Intervention.Drain drain)) {
-            return Optional.empty();
-        }
-        Plan published = situation.published();
-        TreeMap<RegionId, SortedMap<CdnId, Verdict>> waiting = new TreeMap<>(situation.verdicts());
-        Predicate<Verdict> failedWithUsers = verdict -> verdict.state() == Verdict.State.UNHEALTHY
-                && published.in(verdict.region()).of(verdict.target().cdn()) > 0;
-        waiting.values().removeIf(verdicts -> verdicts.values().stream().noneMatch(failedWithUsers));
-        return LastEdge.against(
-                        drain,
-                        situation.spec(),
-                        situation.name(),
-                        waiting,
-                        situation.targetStates(),
-                        situation.interventions())
-                .flatMap(hold -> refused(published, List.of(hold)));
     }
 
     private boolean asksForOtherShares(Intervention one) {
@@ -338,9 +331,7 @@ public final class Decider {
     private Optional<Decision> held(Intervention one, RegionId region, Interventions older) {
         Plan current = situation.published();
         if (one instanceof Intervention.Drain drain && current.in(region).of(drain.cdn()) > 0) {
-            SortedMap<RegionId, SortedMap<CdnId, Verdict>> here =
-                    new TreeMap<>(Map.of(region, situation.verdicts(region)));
-            return LastEdge.against(drain, situation.spec(), situation.name(), here, situation.targetStates(), older)
+            return LastEdge.holds(drain, situation.with(older), region)
                     .flatMap(hold -> refused(situation.withoutRemovedRegions(), List.of(hold)));
         }
         if (one instanceof Intervention.Pin pin

@@ -2,20 +2,17 @@ package dev.trimtab.core.safety;
 
 import dev.trimtab.core.health.Verdict;
 import dev.trimtab.core.intervention.Intervention;
-import dev.trimtab.core.intervention.Interventions;
 import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.RegionId;
+import dev.trimtab.core.plan.Situation;
 import dev.trimtab.core.plan.TargetStates;
 import dev.trimtab.core.spec.CdnKind;
 import dev.trimtab.core.spec.NameSpec;
-import dev.trimtab.core.spec.Spec;
 import dev.trimtab.core.spec.TargetSpec;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -27,52 +24,79 @@ public final class LastEdge {
     private LastEdge() {}
 
     /**
-     * Why a drain must not begin for a name; empty when it may begin.
-     *
-     * @param verdicts by region; an edge does not count if its last verdict before the drain was UNHEALTHY
-     * @param inForce interventions that were already in force then
+     * Why a new drain must not begin. An operator may keep users off a recovered edge while the origin serves all of them, unless
+     * another CDN is drained already.
      */
-    public static Optional<RuleResult> against(
-            Intervention.Drain drain,
-            Spec spec,
-            NameSpec name,
-            SortedMap<RegionId, SortedMap<CdnId, Verdict>> verdicts,
-            TargetStates states,
-            Interventions inForce) {
-        SafetyRule rule = TargetRules.LIVE_EDGE;
-        if (drain.overridesLiveEdge() || !isEdge(spec, name, drain.cdn())) {
+    static Optional<RuleResult> refuses(Intervention.Drain drain, Situation situation) {
+        return situation.regions().stream()
+                .filter(region ->
+                        situation.probedVerdicts(region).anyMatch(verdict -> needsEdge(verdict, drain, situation)))
+                .flatMap(region -> holds(drain, situation, region).stream())
+                .findFirst();
+    }
+
+    /** Whether a target has users who must leave, or has another drain. */
+    private static boolean needsEdge(Verdict verdict, Intervention.Drain drain, Situation situation) {
+        CdnId cdn = verdict.target().cdn();
+        boolean hasUsers = situation
+                .current()
+                .filter(plan -> plan.in(verdict.region()).of(cdn) > 0)
+                .isPresent();
+        if (cdn.equals(drain.cdn())) {
+            return hasUsers;
+        }
+        return (hasUsers && verdict.state() == Verdict.State.UNHEALTHY)
+                || drainOf(situation, verdict.region(), cdn).isPresent();
+    }
+
+    /** Why a drain moves nobody in a region. An edge does not count if its last verdict before the drain was UNHEALTHY. */
+    static Optional<RuleResult> holds(Intervention.Drain drain, Situation situation, RegionId region) {
+        NameSpec name = situation.name();
+        List<CdnId> edges = name.targets().stream()
+                .map(TargetSpec::cdn)
+                .filter(cdn -> situation.spec().cdn(cdn).kind() == CdnKind.EDGE)
+                .sorted()
+                .toList();
+        if (drain.overridesLiveEdge()
+                || !edges.contains(drain.cdn())
+                || !drain.covers(name.name(), region, drain.cdn())) {
             return Optional.empty();
         }
-        List<CdnId> others = name.targets().stream()
-                .map(TargetSpec::cdn)
-                .filter(cdn -> !cdn.equals(drain.cdn()) && isEdge(spec, name, cdn))
-                .toList();
-        for (Map.Entry<RegionId, SortedMap<CdnId, Verdict>> region : verdicts.entrySet()) {
-            TreeMap<CdnId, Intervention.Drain> drained = new TreeMap<>();
-            others.forEach(cdn ->
-                    inForce.drainOf(name.name(), region.getKey(), cdn).ifPresent(other -> drained.put(cdn, other)));
-            Predicate<CdnId> unhealthy =
-                    cdn -> Optional.ofNullable(region.getValue().get(cdn))
-                            .filter(verdict -> verdict.state() != Verdict.State.ORIGIN_FAULT
-                                    && states.failedBefore(verdict, drain))
-                            .isPresent();
-            boolean another = others.stream().anyMatch(cdn -> !drained.containsKey(cdn) && !unhealthy.test(cdn));
-            if (drain.covers(name.name(), region.getKey(), drain.cdn()) && !another && !unhealthy.test(drain.cdn())) {
-                String none = "region " + region.getKey() + " would have 0 usable edges, needs 1: ";
-                RuleResult hold = drained.values().stream()
-                        .findFirst()
-                        .map(other -> rule.holds(
-                                none + other.cdn() + " is drained by "
-                                        + other.claim().actor() + " until "
-                                        + other.claim().until().truncatedTo(ChronoUnit.SECONDS) + " (" + other.id()
-                                        + ")",
-                                "the end of drain " + other.id()))
-                        .orElse(rule.holds(
-                                none + drain.cdn() + " is the last one" + unproven(others, region.getValue(), states)));
-                return Optional.of(hold.offeringOverride());
-            }
+        List<CdnId> others =
+                edges.stream().filter(cdn -> !cdn.equals(drain.cdn())).toList();
+        Predicate<CdnId> unhealthy = cdn -> {
+            Verdict verdict = situation.verdict(region, cdn);
+            return verdict.state() != Verdict.State.ORIGIN_FAULT
+                    && situation.targetStates().failedBefore(verdict, drain);
+        };
+        if (unhealthy.test(drain.cdn())
+                || others.stream()
+                        .anyMatch(cdn -> drainOf(situation, region, cdn).isEmpty() && !unhealthy.test(cdn))) {
+            return Optional.empty();
         }
-        return Optional.empty();
+        SafetyRule rule = TargetRules.LIVE_EDGE;
+        String none = "region " + region + " would have 0 usable edges, needs 1: ";
+        RuleResult hold = others.stream()
+                .flatMap(cdn -> drainOf(situation, region, cdn).stream())
+                .findFirst()
+                .map(other -> rule.holds(
+                        none + other.cdn() + " is drained by " + other.claim().actor() + " until "
+                                + other.claim().until().truncatedTo(ChronoUnit.SECONDS) + " (" + other.id() + ")",
+                        "the end of drain " + other.id()))
+                .orElse(rule.holds(none + drain.cdn() + " is the last one"
+                        + unproven(others, situation.verdicts(region), situation.targetStates())));
+        return Optional.of(hold.offeringOverride());
+    }
+
+    /** The refusal of a drain if it comes from here, before any move was planned. */
+    public static Optional<RuleResult> refusalIn(Decision decision) {
+        return decision.refusal()
+                .filter(hold -> hold.rule().equals(TargetRules.LIVE_EDGE.name())
+                        && decision.loses().isEmpty());
+    }
+
+    private static Optional<Intervention.Drain> drainOf(Situation situation, RegionId region, CdnId cdn) {
+        return situation.interventions().drainOf(situation.name().name(), region, cdn);
     }
 
     private static String unproven(List<CdnId> edges, Map<CdnId, Verdict> verdicts, TargetStates states) {
@@ -80,9 +104,5 @@ public final class LastEdge {
                 .filter(verdict -> edges.contains(verdict.target().cdn()) && states.mayStillFail(verdict))
                 .map(verdict -> "; " + verdict.target().cdn() + " has not been seen to work since users left it")
                 .collect(Collectors.joining());
-    }
-
-    private static boolean isEdge(Spec spec, NameSpec name, CdnId cdn) {
-        return name.target(cdn).isPresent() && spec.cdn(cdn).kind() == CdnKind.EDGE;
     }
 }

@@ -11,6 +11,7 @@ import dev.trimtab.core.health.Verdict;
 import dev.trimtab.core.intervention.Intervention;
 import dev.trimtab.core.intervention.Interventions;
 import dev.trimtab.core.name.CdnId;
+import dev.trimtab.core.name.RegionId;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -38,14 +39,8 @@ class LastEdgeTest {
     }
 
     private Optional<RuleResult> second(Intervention.Drain drain, Intervention... inForce) {
-        SafetyReview.Input seen = bench.input();
-        return LastEdge.against(
-                drain,
-                seen.spec(),
-                seen.name(),
-                seen.verdicts(),
-                seen.situation().targetStates(),
-                new Interventions(List.of(inForce)));
+        return LastEdge.holds(
+                drain, bench.input().situation().with(new Interventions(List.of(inForce))), RegionId.DEFAULT);
     }
 
     @Test
@@ -77,6 +72,7 @@ class LastEdgeTest {
         CdnId third = new CdnId("edge-c");
         bench.cdn(Specs.edge(third));
         bench.targets.add(RuleBench.target(third, 0));
+        bench.says(third, Verdict.State.UNKNOWN);
         assertThat(second(drain("d2", B), drain("d1", A))).isEmpty();
         bench.says(third, Verdict.State.UNHEALTHY);
         assertThat(second(drain("d2", B), drain("d1", A))).isPresent();

@@ -513,7 +513,7 @@ final class Blockers {
     }
 
     private boolean operatorHeld() {
-        return name.decision().holds() && name.decision().move() == Move.OPERATOR;
+        return name.decision().refusal().isPresent();
     }
 
     private Optional<Intervention.Pin> publishedPin() {

@@ -5,7 +5,6 @@ import dev.trimtab.config.SpecReader;
 import dev.trimtab.core.event.Event;
 import dev.trimtab.core.gate.OriginGate;
 import dev.trimtab.core.intervention.Intervention;
-import dev.trimtab.core.intervention.Interventions;
 import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.ProviderId;
 import dev.trimtab.core.name.RegionId;
@@ -16,7 +15,6 @@ import dev.trimtab.core.observe.ProbeResult;
 import dev.trimtab.core.observe.Reading;
 import dev.trimtab.core.port.BypassGate;
 import dev.trimtab.core.safety.Decision;
-import dev.trimtab.core.safety.LastEdge;
 import dev.trimtab.core.spec.NameSpec;
 import dev.trimtab.core.spec.ProviderSpec;
 import dev.trimtab.core.spec.Spec;
@@ -234,22 +232,12 @@ public final class EngineRun {
     private Optional<String> objection(Intervention intervention) {
         List<Intervention> all = new ArrayList<>(world.store().interventions().forSteering());
         all.add(intervention);
-        Optional<String> rule = Optional.ofNullable(
+        return Optional.ofNullable(
                         DryRun.decideCommand(intervention, controller.loop().view(), all, now())
                                 .get(name))
                 .filter(decision -> intervention.changesShares())
                 .flatMap(Decision::refusal)
                 .map(Object::toString);
-        return rule.isEmpty() && intervention instanceof Intervention.Drain drain
-                ? seen().flatMap(view -> LastEdge.against(
-                                drain,
-                                spec,
-                                view.spec(),
-                                view.verdicts(),
-                                view.targetStates(),
-                                Interventions.at(now(), all)))
-                        .map(Object::toString)
-                : rule;
     }
 
     private void record(RoundView round) {
