@@ -56,7 +56,7 @@ final class SafetyRulesPage {
             - While the load of an origin is unknown (`origin.rps`, `origin.projectedRps`, `origin.projectedShare`), the rule stops
               returns. If the cause is a [signal](../regions-origin-standby.md#signals) without a value, all failovers continue. If the configuration
               lacks the signal or `cache`, the rule also stops failovers to an origin, and `trimtab validate` warns.
-            - Each region that changes is judged alone. A rule refuses a whole move; its users go to the next target, if there is one. `atMost` on `share.of`, `origin.share` or `origin.projectedShare` shortens failovers, returns and overload relief.
+            - Each region that changes is judged alone. A rule refuses a whole move; its users go to the next target, if any. `atMost` on `share.of`, `origin.share` or `origin.projectedShare` shortens failovers, diverted drains, returns and overload relief.
             - A share or projected load past its limit may stay or improve.
 
             | fact | unit | is |

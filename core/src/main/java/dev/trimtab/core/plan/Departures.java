@@ -119,7 +119,7 @@ final class Departures {
     }
 
     /**
-     * Until when an origin that has just recovered gets no users of a sorry page, because an edge is about to recover, too. From the
+     * Until when an origin that has just recovered gets no users of a sorry page or a drain, because an edge is about to recover, too. From the
      * origin, they would return to it only in steps.
      */
     private Optional<Instant> edgesAwaitedUntil(Target origin) {
@@ -355,13 +355,18 @@ final class Departures {
         return diverted && (!to.edge() || doubtful);
     }
 
-    /** Whether drained users would get more errors. An edge with ORIGIN_FAULT may take those who are no better off now. */
+    /**
+     * Whether drained users would be worse off. An edge with ORIGIN_FAULT may take those who get errors, too. If it is down, it
+     * takes them only while nothing works: an outage of the origin may hide its own.
+     */
     private boolean worseForDrained(Target to, Target from) {
         if (!to.is(Verdict.State.ORIGIN_FAULT) || from.sorryPage()) {
-            return to.unhealthy();
+            return to.unhealthy()
+                    || (from.is(Verdict.State.ORIGIN_FAULT)
+                            && edgesAwaitedUntil(to).isPresent());
         }
-        return from.usable()
-                || (to.verdict().evidence().last().nearlyAllFailed() && !failsNearlyAlways(from.verdict()));
+        boolean nothingWorks = failsNearlyAlways(from.verdict()) && targets().noneMatch(Target::usable);
+        return from.usable() || (to.verdict().evidence().last().nearlyAllFailed() && !nothingWorks);
     }
 
     /**
@@ -410,7 +415,7 @@ final class Departures {
                                 || (!TargetComparison.hasErrors(to.verdict())
                                         && SignalGate.errors(to).isEmpty())));
         Predicate<Target> mayComeBack = to -> approved
-                && to.returns().open()
+                && (to.returns().open() || (recovered == Recovered.ALLOWED && waitsWithoutFault(to)))
                 && (to.rested()
                         || to.returns().reducedForLatency()
                         || (recovered != Recovered.RESTED && worksAgain(to)));
@@ -425,6 +430,11 @@ final class Departures {
                 to -> to.healthy()
                         && (to.in() || to.returning())
                         && SignalGate.errors(to).isEmpty());
+    }
+
+    /** Whether a CDN lacks users although it has not failed: it is new, or was drained. Only a freeze of returns keeps them away. */
+    private boolean waitsWithoutFault(Target to) {
+        return !to.standing().afterFault() && !situation.frozen(Intervention.Freeze.Scope.RETURNS);
     }
 
     /** Whether users of the failing targets could go there directly. They must not reach it through a full target without proof. */
@@ -534,7 +544,7 @@ final class Departures {
      * and for the return to one that has failed.
      */
     private boolean replaces(Target to, Target ending) {
-        boolean ready = (to.in() || (to.returning() && to.returns().open()) || successor(to))
+        boolean ready = (to.in() || successor(to))
                 && to.returns().clean()
                 && situation.reached(to.returns().probedEnoughAt())
                 && SignalGate.holds(to).isEmpty();
@@ -543,32 +553,17 @@ final class Departures {
 
     /** Whether a CDN waits for users although it has not failed, as a new one does. It needs no approval to replace another. */
     private boolean successor(Target to) {
-        return to.state() instanceof TargetState.Out
-                && !to.standing().afterFault()
-                && !situation.frozen(Intervention.Freeze.Scope.RETURNS);
+        return to.state() instanceof TargetState.Out && waitsWithoutFault(to);
     }
 
-    /** Why the end of a contract waits: a failover needs the room, or a return shares its pause between steps. */
+    /** Why the end of a contract waits: a failover needs the room, or a return takes these users. */
     private Optional<String> othersComeFirst() {
         if (targets().anyMatch(other -> other.unhealthy() && other.heldBp() > 0)) {
             return Optional.of("users of a failing target move first");
         }
-        if (returnEmptiesOrigin()) {
-            return Optional.of("users of the origin return first");
-        }
         boolean waits = situation.justReturned()
-                || situation.allTargets().stream().anyMatch(to -> to.returns().beginsNow());
+                || situation.allTargets().stream().anyMatch(to -> to.returns().stepsNow());
         return waits ? Optional.of("it waits for the next step of a return") : Optional.empty();
-    }
-
-    /** Whether users are returning from an origin. Each partial move would put off their next step. */
-    private boolean returnEmptiesOrigin() {
-        return situation.originStandsIn(region)
-                && targets()
-                        .anyMatch(to -> to.returning()
-                                && !to.ending()
-                                && to.returns().expected()
-                                && to.returns().open());
     }
 
     /**

@@ -347,6 +347,7 @@ final class GoalMoves {
     private static boolean onlyForOverload(Target to) {
         return !to.edge()
                 || !to.rested()
+                || (!to.in() && !to.returns().open())
                 || (to.failsPartly() && !to.returns().withoutErrors())
                 || SignalGate.holds(to).isPresent();
     }
@@ -543,7 +544,7 @@ final class GoalMoves {
                 .filter(to ->
                         which.test(to) && !refused.refuses(to) && to.returns().mayGrow())
                 .toList();
-        Predicate<Target> room = to -> fullBp(to) > to.heldBp();
+        Predicate<Target> room = to -> fullBp(to) > Math.max(to.heldBp(), goal().limited() ? ROUNDING_BP : 0);
         ready.stream()
                 .filter(to -> !room.test(to) && goal().limited() && !complete(to.region(), to.cdn()))
                 .forEach(to -> notes.accept(to.region(), "a return waits until " + to + " has capacity left"));

@@ -132,6 +132,7 @@ record GoalShares(Situation situation, Plan plan, boolean limited, boolean enoug
             BiConsumer<RegionId, String> notes) {
         TreeMap<RegionId, SortedMap<CdnId, Integer>> start = new TreeMap<>();
         List<Allocation.Users> all = new ArrayList<>();
+        CapacityLimits limits = situation.limits().and(refused.shortening());
         for (RegionId region : situation.regions()) {
             TreeMap<CdnId, Integer> keep = new TreeMap<>(Objects.requireNonNull(base.get(region)));
             start.put(region, keep);
@@ -144,17 +145,18 @@ record GoalShares(Situation situation, Plan plan, boolean limited, boolean enoug
                     .targets(region)
                     .filter(target -> target.sorryPage() || target.leaving() || givesBack(target))
                     .forEach(target -> keep.remove(target.cdn()));
-            // An ending CDN keeps only its own users, so that those of a failover return. An origin empties first.
-            situation
-                    .targets(region)
-                    .filter(target -> target.ending() && !situation.originStandsIn(region))
-                    .forEach(target -> keep.computeIfPresent(
-                            target.cdn(),
-                            (cdn, bp) -> situation.oneAnswer() ? 0 : Math.min(bp, target.configuredBp())));
+            // An ending CDN keeps only users for whom no other edge has room.
+            for (Target ending :
+                    situation.targets(region).filter(Target::ending).toList()) {
+                if (keep.containsKey(ending.cdn())) {
+                    limits = limits.and(ending, "present share", keep.get(ending.cdn()));
+                    to = beforeOrigins(ending, to);
+                }
+            }
             for (CdnId cdn : to.stream().flatMap(List::stream).toList()) {
                 Target target = situation.target(region, cdn);
                 keep.remove(cdn);
-                if (target.weight() == 0 && target.spec().standby()) {
+                if (target.weight() == 0 && target.spec().standby() && !target.ending()) {
                     keep.put(cdn, Math.min(target.warmBp(), withoutTarget(keep)));
                 }
             }
@@ -169,7 +171,6 @@ record GoalShares(Situation situation, Plan plan, boolean limited, boolean enoug
                 all.add(new Allocation.Users(region, Optional.empty(), withoutTarget(keep), to));
             }
         }
-        CapacityLimits limits = situation.limits().and(refused.shortening());
         TreeMap<RegionId, String> missing = new TreeMap<>();
         while (true) {
             Allocation first = new Allocation(situation, limits, use, start);
@@ -196,6 +197,17 @@ record GoalShares(Situation situation, Plan plan, boolean limited, boolean enoug
                 return allocation;
             }
         }
+    }
+
+    /** Adds a target after the edges and the origins that have a weight. */
+    private static List<List<CdnId>> beforeOrigins(Target added, List<List<CdnId>> groups) {
+        long earlier = groups.stream()
+                .map(group -> added.situation().target(added.region(), group.getFirst()))
+                .takeWhile(to -> to.edge() || to.weight() > 0)
+                .count();
+        List<List<CdnId>> all = new ArrayList<>(groups);
+        all.add((int) earlier, List.of(added.cdn()));
+        return all;
     }
 
     /**
@@ -235,17 +247,19 @@ record GoalShares(Situation situation, Plan plan, boolean limited, boolean enoug
         FULL_EDGE,
         ORIGIN,
         DOUBTFUL_STANDBY,
+        ENDING,
         STANDBY,
         IN_USE;
 
         static Source of(Target from) {
             if (from.weight() > 0) {
-                return IN_USE;
+                return from.ending() ? ENDING : IN_USE;
             }
             if (!from.edge()) {
                 return ORIGIN;
             }
-            boolean doubtful = from.state() instanceof TargetState.Eased
+            boolean doubtful = from.ending()
+                    || from.state() instanceof TargetState.Eased
                     || from.showsErrors()
                     || SignalGate.errors(from).isPresent();
             return doubtful ? DOUBTFUL_STANDBY : STANDBY;

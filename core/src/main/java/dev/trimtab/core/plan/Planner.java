@@ -546,8 +546,13 @@ public final class Planner {
             // Otherwise these users would go back and forth with every small change of demand.
             return movedBp < situation.failback().stepMaxBp();
         }
+        boolean newFault = from.unhealthy()
+                && situation
+                        .changed()
+                        .filter(last -> last.at().isBefore(from.verdict().since()))
+                        .isPresent();
         boolean continues = from.sorryPage()
-                || from.state() instanceof TargetState.Out
+                || (from.state() instanceof TargetState.Out && !newFault)
                 || from.state() instanceof TargetState.Drained;
         return movedBp < MOVE_MIN_BP || (movedBp < LARGE_BP && continues && situation.justChanged(why));
     }

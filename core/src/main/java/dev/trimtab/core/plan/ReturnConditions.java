@@ -34,6 +34,9 @@ final class ReturnConditions {
     /** How long a target must be healthy before users return early, because others serve them worse. */
     static final Duration WORSE_AFTER = Duration.ofMinutes(5);
 
+    /** A step that has been due for this long waits for more than a warm cache: it has no room, or a rule holds it. */
+    private static final Duration STUCK_AFTER = Duration.ofMinutes(5);
+
     private final Target target;
     private final Situation situation;
     private final FailbackSpec failback;
@@ -158,13 +161,12 @@ final class ReturnConditions {
                 && doubt().isEmpty();
     }
 
-    /** Whether the first step of a return is due. One that has been due for two pauses has no room, or a rule holds it. */
-    boolean beginsNow() {
-        Duration most = failback.stepEvery().multipliedBy(2);
-        return target.state()
-                        .returnsAt()
-                        .filter(at -> !situation.reached(at.plus(most)))
-                        .isPresent()
+    /** Whether a step of a return is due, and not stuck. */
+    boolean stepsNow() {
+        Optional<Instant> due = target.state() instanceof TargetState.Returning last
+                ? Optional.of(last.steppedAt().plus(failback.stepEvery()))
+                : target.state().returnsAt();
+        return due.filter(at -> !situation.reached(at.plus(STUCK_AFTER))).isPresent()
                 && !asksFirst()
                 && open()
                 && mayGrow();

@@ -2438,6 +2438,64 @@ class ExpectedSharesTest {
                 """)).doesNotContainKey("a");
     }
 
+    @Test
+    void no_failover_is_written_that_would_put_users_of_a_removed_cdn_on_the_dead_one() {
+        assertThat(lastShares("""
+                settings fast
+                edge a weight=100
+                edge b weight=30 capacity=50%
+                edge c
+                origin o capacity=40%
+                2m drain d a * for 1h
+                5m remove c
+                8m fail b 100% *
+                end 12m
+                """)).isEqualTo(Map.of("b", 5000, "c", 5000));
+    }
+
+    @Test
+    void after_its_drain_a_cdn_takes_an_overload_outside_the_window_for_returns() {
+        assertThat(lastShares("""
+                settings fast failback=window windowFrom=40 windowTo=70
+                edge a weight=50
+                edge b weight=50
+                origin o capacity=40%
+                1m drain d b * until 3m
+                5m capacity a 70%
+                end 8m
+                """)).isEqualTo(Map.of("a", 7000, "b", 3000));
+    }
+
+    @Test
+    void a_drain_may_keep_users_on_the_origin_and_off_a_recovered_cdn() {
+        assertThat(lastShares("""
+                settings fast
+                edge a weight=50
+                edge b weight=50
+                origin o
+                1m fail a 100% *
+                3m fail b 100% *
+                6m fail a 0% *
+                7m30s drain d a * for 1h
+                end 15m
+                """)).containsOnlyKeys("o");
+    }
+
+    @Test
+    void a_drain_of_the_last_edge_is_refused_if_the_other_is_drained_although_it_has_no_users() {
+        assertThat(lastShares("""
+                settings fast
+                edge a weight=50
+                edge b weight=50
+                origin o
+                1m drain first b * for 1h
+                3m fail a 100% *
+                6m fail a 0% *
+                7m30s drain second a * for 1h
+                end 15m
+                """)).containsOnlyKeys("a");
+    }
+
     private static String alarms(String text) {
         return Judge.run(CaseText.read("region default 100%\n" + text)).alarms().toString();
     }

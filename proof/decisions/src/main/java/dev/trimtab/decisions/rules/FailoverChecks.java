@@ -183,7 +183,9 @@ final class FailoverChecks implements Check {
         // Users who must leave a dead or removed CDN go to a drained one that works when there is no other.
         boolean last = now.all(Cdn.Kind.EDGE).stream()
                 .allMatch(other -> now.drained(region, other, 0) || now.dead(region, other, 0));
-        if (gained >= 10 && !now.pinned(region) && (dead || (now.drained(region, cdn, 5) && !last))) {
+        // A provider may round the same share differently when the others change.
+        int least = 10 + (gained < now.share(region, cdn) ? now.roundingBp() : 0);
+        if (gained >= least && !now.pinned(region) && (dead || (now.drained(region, cdn, 5) && !last))) {
             String seen = (dead ? "dead " : "drained ") + cdn + " gets " + percent(gained) + " more";
             findings.add(Rule.GAINS, at(now, region, seen));
         }
