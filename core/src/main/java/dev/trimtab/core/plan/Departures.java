@@ -120,7 +120,7 @@ final class Departures {
 
     /**
      * Until when an origin that has just recovered gets no users of a sorry page or a drain, because an edge is about to recover, too. From the
-     * origin, they would return to it only in steps.
+     * origin, they would return to it only in steps. Empty for other targets.
      */
     private Optional<Instant> edgesAwaitedUntil(Target origin) {
         if (origin.edge() || origin.weight() > 0) {
@@ -415,7 +415,8 @@ final class Departures {
                                 || (!TargetComparison.hasErrors(to.verdict())
                                         && SignalGate.errors(to).isEmpty())));
         Predicate<Target> mayComeBack = to -> approved
-                && (to.returns().open() || (recovered == Recovered.ALLOWED && waitsWithoutFault(to)))
+                && (to.returns().open()
+                        || (recovered == Recovered.ALLOWED && to.returns().mayGainEarly()))
                 && (to.rested()
                         || to.returns().reducedForLatency()
                         || (recovered != Recovered.RESTED && worksAgain(to)));
@@ -430,11 +431,6 @@ final class Departures {
                 to -> to.healthy()
                         && (to.in() || to.returning())
                         && SignalGate.errors(to).isEmpty());
-    }
-
-    /** Whether a CDN lacks users although it has not failed: it is new, or was drained. Only a freeze of returns keeps them away. */
-    private boolean waitsWithoutFault(Target to) {
-        return !to.standing().afterFault() && !situation.frozen(Intervention.Freeze.Scope.RETURNS);
     }
 
     /** Whether users of the failing targets could go there directly. They must not reach it through a full target without proof. */
@@ -503,7 +499,8 @@ final class Departures {
                 from.heldBp() - keepsBp,
                 ranked(
                         to -> alternative(from, to) && takes.test(to),
-                        to -> takesByWeight(to) || (from.ending() && successor(to))),
+                        to -> takesByWeight(to)
+                                || (from.ending() && to.returns().mayGainEarly())),
                 () -> whyNot.get().map(why -> from + " gives up no users: " + why));
     }
 
@@ -544,25 +541,24 @@ final class Departures {
      * and for the return to one that has failed.
      */
     private boolean replaces(Target to, Target ending) {
-        boolean ready = (to.in() || successor(to))
+        boolean ready = (to.in()
+                        || (to.returning() && to.returns().open())
+                        || to.returns().mayGainEarly())
                 && to.returns().clean()
                 && situation.reached(to.returns().probedEnoughAt())
                 && SignalGate.holds(to).isEmpty();
         return to.outlasts(ending) && ((ready && othersComeFirst().isEmpty()) || ending.lastDayBegun());
     }
 
-    /** Whether a CDN waits for users although it has not failed, as a new one does. It needs no approval to replace another. */
-    private boolean successor(Target to) {
-        return to.state() instanceof TargetState.Out && waitsWithoutFault(to);
-    }
-
-    /** Why the end of a contract waits: a failover needs the room, or a return takes these users. */
+    /** Why the end of a contract waits: a failover needs the room, a return takes these users, or one begins elsewhere. */
     private Optional<String> othersComeFirst() {
         if (targets().anyMatch(other -> other.unhealthy() && other.heldBp() > 0)) {
             return Optional.of("users of a failing target move first");
         }
         boolean waits = situation.justReturned()
-                || situation.allTargets().stream().anyMatch(to -> to.returns().stepsNow());
+                || situation.allTargets().stream()
+                        .filter(to -> to.region().equals(region) || !to.returning())
+                        .anyMatch(to -> to.returns().stepsNow());
         return waits ? Optional.of("it waits for the next step of a return") : Optional.empty();
     }
 

@@ -38,6 +38,8 @@ record GoalShares(Situation situation, Plan plan, boolean limited, boolean enoug
         Set<RegionId> sound = situation.regions().stream()
                 .filter(region -> situation
                         .targets(region)
+                        // Nobody returns to an ending CDN, so it is not missing.
+                        .filter(target -> !target.ending() || (target.leaving() && target.heldBp() > 0))
                         .noneMatch(target ->
                                 target.weight() > 0 && (fails(target) || away.test(target) || target.drained())))
                 .collect(Collectors.toSet());
@@ -78,6 +80,33 @@ record GoalShares(Situation situation, Plan plan, boolean limited, boolean enoug
     }
 
     private static GoalShares of(
+            Situation situation, Situation as, Plan base, Refused kept, ToIntFunction<Target> least) {
+        GoalShares withEnding = divided(situation, as, base, kept, least);
+        List<Allocation.Users> ending = as.allTargets().stream()
+                .filter(from -> from.ending() && from.shareIn(withEnding.plan) > 0 && !as.pinned(from.region()))
+                .map(from -> toOtherEdges(from, from.shareIn(withEnding.plan), kept))
+                .toList();
+        if (ending.isEmpty()) {
+            return withEnding;
+        }
+        // Users of ending CDNs get the room that all others leave. Those who fit are divided by weight with them.
+        Allocation room = new Allocation(as, as.limits().and(kept.shortening()), withEnding.plan)
+                .with(CapacityLimits.Use.LASTING);
+        room.move(ending);
+        GoalShares all = divided(situation, as, room.plan(), kept, least);
+        return new GoalShares(situation, all.plan, all.limited || room.full().isPresent(), all.enough);
+    }
+
+    private static Allocation.Users toOtherEdges(Target from, int bp, Refused refused) {
+        Situation situation = from.situation();
+        RegionId region = from.region();
+        List<List<CdnId>> edges = Allocation.without(
+                takers(situation, region, refused),
+                cdn -> !situation.target(region, cdn).edge());
+        return new Allocation.Users(region, Optional.of(from.cdn()), bp, edges);
+    }
+
+    private static GoalShares divided(
             Situation situation, Situation as, Plan base, Refused kept, ToIntFunction<Target> least) {
         List<String> missing = new ArrayList<>();
         Allocation allocation = byWeight(
@@ -132,7 +161,6 @@ record GoalShares(Situation situation, Plan plan, boolean limited, boolean enoug
             BiConsumer<RegionId, String> notes) {
         TreeMap<RegionId, SortedMap<CdnId, Integer>> start = new TreeMap<>();
         List<Allocation.Users> all = new ArrayList<>();
-        CapacityLimits limits = situation.limits().and(refused.shortening());
         for (RegionId region : situation.regions()) {
             TreeMap<CdnId, Integer> keep = new TreeMap<>(Objects.requireNonNull(base.get(region)));
             start.put(region, keep);
@@ -145,18 +173,17 @@ record GoalShares(Situation situation, Plan plan, boolean limited, boolean enoug
                     .targets(region)
                     .filter(target -> target.sorryPage() || target.leaving() || givesBack(target))
                     .forEach(target -> keep.remove(target.cdn()));
-            // An ending CDN keeps only users for whom no other edge has room.
-            for (Target ending :
-                    situation.targets(region).filter(Target::ending).toList()) {
-                if (keep.containsKey(ending.cdn())) {
-                    limits = limits.and(ending, "present share", keep.get(ending.cdn()));
-                    to = beforeOrigins(ending, to);
-                }
-            }
+            // An ending CDN keeps only its own users, so that those of a failover return. An origin empties first.
+            situation
+                    .targets(region)
+                    .filter(target -> target.ending() && !situation.originStandsIn(region))
+                    .forEach(target -> keep.computeIfPresent(
+                            target.cdn(),
+                            (cdn, bp) -> situation.oneAnswer() ? 0 : Math.min(bp, target.configuredBp())));
             for (CdnId cdn : to.stream().flatMap(List::stream).toList()) {
                 Target target = situation.target(region, cdn);
                 keep.remove(cdn);
-                if (target.weight() == 0 && target.spec().standby() && !target.ending()) {
+                if (target.weight() == 0 && target.spec().standby()) {
                     keep.put(cdn, Math.min(target.warmBp(), withoutTarget(keep)));
                 }
             }
@@ -171,6 +198,7 @@ record GoalShares(Situation situation, Plan plan, boolean limited, boolean enoug
                 all.add(new Allocation.Users(region, Optional.empty(), withoutTarget(keep), to));
             }
         }
+        CapacityLimits limits = situation.limits().and(refused.shortening());
         TreeMap<RegionId, String> missing = new TreeMap<>();
         while (true) {
             Allocation first = new Allocation(situation, limits, use, start);
@@ -197,17 +225,6 @@ record GoalShares(Situation situation, Plan plan, boolean limited, boolean enoug
                 return allocation;
             }
         }
-    }
-
-    /** Adds a target after the edges and the origins that have a weight. */
-    private static List<List<CdnId>> beforeOrigins(Target added, List<List<CdnId>> groups) {
-        long earlier = groups.stream()
-                .map(group -> added.situation().target(added.region(), group.getFirst()))
-                .takeWhile(to -> to.edge() || to.weight() > 0)
-                .count();
-        List<List<CdnId>> all = new ArrayList<>(groups);
-        all.add((int) earlier, List.of(added.cdn()));
-        return all;
     }
 
     /**
@@ -252,14 +269,16 @@ record GoalShares(Situation situation, Plan plan, boolean limited, boolean enoug
         IN_USE;
 
         static Source of(Target from) {
+            if (from.edge() && from.ending()) {
+                return ENDING;
+            }
             if (from.weight() > 0) {
-                return from.ending() ? ENDING : IN_USE;
+                return IN_USE;
             }
             if (!from.edge()) {
                 return ORIGIN;
             }
-            boolean doubtful = from.ending()
-                    || from.state() instanceof TargetState.Eased
+            boolean doubtful = from.state() instanceof TargetState.Eased
                     || from.showsErrors()
                     || SignalGate.errors(from).isPresent();
             return doubtful ? DOUBTFUL_STANDBY : STANDBY;

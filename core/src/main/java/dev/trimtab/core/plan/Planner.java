@@ -546,6 +546,7 @@ public final class Planner {
             // Otherwise these users would go back and forth with every small change of demand.
             return movedBp < situation.failback().stepMaxBp();
         }
+        // A write before this fault was no part of its failover.
         boolean newFault = from.unhealthy()
                 && situation
                         .changed()

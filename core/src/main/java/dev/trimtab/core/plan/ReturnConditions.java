@@ -152,6 +152,16 @@ final class ReturnConditions {
         return windowOpen() && !situation.frozen(Intervention.Freeze.Scope.RETURNS);
     }
 
+    /**
+     * Whether the CDN may take users of a full or ending one without waiting for its return. It may if it has not failed, but is
+     * new or was drained, and returns are not frozen.
+     */
+    boolean mayGainEarly() {
+        return (target.state() instanceof TargetState.Out || target.returning())
+                && !target.standing().afterFault()
+                && !situation.frozen(Intervention.Freeze.Scope.RETURNS);
+    }
+
     /** Whether a return is under way, or waits only for its hold-down. */
     boolean expected() {
         return (target.returning()

@@ -123,7 +123,7 @@ public final class Decider {
                         && one.concerns(situation.name().name()))
                 .toList();
         if (!own.isEmpty() && own.getFirst() instanceof Intervention.Drain drain) {
-            Optional<RuleResult> hold = LastEdge.refuses(drain, situation);
+            Optional<RuleResult> hold = LastEdge.againstNew(drain, situation);
             if (hold.isPresent()) {
                 Optional<Plan> same = situation.current().map(any -> situation.withoutRemovedRegions());
                 return new Decision(
@@ -331,7 +331,7 @@ public final class Decider {
     private Optional<Decision> held(Intervention one, RegionId region, Interventions older) {
         Plan current = situation.published();
         if (one instanceof Intervention.Drain drain && current.in(region).of(drain.cdn()) > 0) {
-            return LastEdge.holds(drain, situation.with(older), region)
+            return LastEdge.against(drain, situation.with(older), region)
                     .flatMap(hold -> refused(situation.withoutRemovedRegions(), List.of(hold)));
         }
         if (one instanceof Intervention.Pin pin

@@ -23,34 +23,32 @@ import java.util.stream.Collectors;
 public final class LastEdge {
     private LastEdge() {}
 
-    /**
-     * Why a new drain must not begin. An operator may keep users off a recovered edge while the origin serves all of them, unless
-     * another CDN is drained already.
-     */
-    static Optional<RuleResult> refuses(Intervention.Drain drain, Situation situation) {
+    /** Why a new drain must not begin, even where its CDN has no users yet. */
+    static Optional<RuleResult> againstNew(Intervention.Drain drain, Situation situation) {
         return situation.regions().stream()
-                .filter(region ->
-                        situation.probedVerdicts(region).anyMatch(verdict -> needsEdge(verdict, drain, situation)))
-                .flatMap(region -> holds(drain, situation, region).stream())
+                .filter(region -> usersNeedEdge(situation, region) || anotherDrained(drain, situation, region))
+                .flatMap(region -> against(drain, situation, region).stream())
                 .findFirst();
     }
 
-    /** Whether a target has users who must leave, or has another drain. */
-    private static boolean needsEdge(Verdict verdict, Intervention.Drain drain, Situation situation) {
-        CdnId cdn = verdict.target().cdn();
-        boolean hasUsers = situation
-                .current()
-                .filter(plan -> plan.in(verdict.region()).of(cdn) > 0)
-                .isPresent();
-        if (cdn.equals(drain.cdn())) {
-            return hasUsers;
-        }
-        return (hasUsers && verdict.state() == Verdict.State.UNHEALTHY)
-                || drainOf(situation, verdict.region(), cdn).isPresent();
+    /** While origins serve everybody, an operator may keep users off a recovered edge. */
+    private static boolean usersNeedEdge(Situation situation, RegionId region) {
+        return situation.current().stream()
+                .flatMap(plan -> plan.in(region).bp().keySet().stream())
+                .anyMatch(cdn -> situation.name().target(cdn).isEmpty()
+                        || situation.spec().cdn(cdn).kind() != CdnKind.ORIGIN);
+    }
+
+    /** Two operators must not take out all edges without knowing of each other. */
+    private static boolean anotherDrained(Intervention.Drain drain, Situation situation, RegionId region) {
+        return situation.name().targets().stream()
+                .map(TargetSpec::cdn)
+                .anyMatch(cdn -> !cdn.equals(drain.cdn())
+                        && drainOf(situation, region, cdn).isPresent());
     }
 
     /** Why a drain moves nobody in a region. An edge does not count if its last verdict before the drain was UNHEALTHY. */
-    static Optional<RuleResult> holds(Intervention.Drain drain, Situation situation, RegionId region) {
+    static Optional<RuleResult> against(Intervention.Drain drain, Situation situation, RegionId region) {
         NameSpec name = situation.name();
         List<CdnId> edges = name.targets().stream()
                 .map(TargetSpec::cdn)
@@ -88,7 +86,7 @@ public final class LastEdge {
         return Optional.of(hold.offeringOverride());
     }
 
-    /** The refusal of a drain if it comes from here, before any move was planned. */
+    /** The refusal of a drain by this check. The same rule also holds planned moves, but then a CDN would lose users. */
     public static Optional<RuleResult> refusalIn(Decision decision) {
         return decision.refusal()
                 .filter(hold -> hold.rule().equals(TargetRules.LIVE_EDGE.name())

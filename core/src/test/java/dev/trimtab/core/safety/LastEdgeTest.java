@@ -39,7 +39,7 @@ class LastEdgeTest {
     }
 
     private Optional<RuleResult> second(Intervention.Drain drain, Intervention... inForce) {
-        return LastEdge.holds(
+        return LastEdge.against(
                 drain, bench.input().situation().with(new Interventions(List.of(inForce))), RegionId.DEFAULT);
     }
 

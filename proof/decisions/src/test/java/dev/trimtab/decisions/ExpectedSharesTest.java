@@ -2496,6 +2496,65 @@ class ExpectedSharesTest {
                 """)).containsOnlyKeys("a");
     }
 
+    @Test
+    void a_drain_of_the_last_edge_is_refused_while_users_are_on_the_sorry_page() {
+        assertThat(lastShares("""
+                settings default
+                edge a weight=50
+                edge b weight=50
+                static p
+                1m fail b 100% *
+                1m fail a 100% *
+                8m automation recommend
+                9m fail a 0% *
+                11m drain d a * until 40m
+                12m approve
+                end 20m
+                """)).containsOnlyKeys("a");
+    }
+
+    @Test
+    void a_return_moves_no_users_of_an_ending_cdn_to_an_origin_with_a_weight() {
+        assertThat(lastShares("""
+                settings fast
+                edge a weight=50 capacity=60%
+                edge b weight=49
+                origin o weight=1
+                1m fail a 100% *
+                3m fail a 0% *
+                5m ending b
+                end 15m
+                """)).hasEntrySatisfying("o", bp -> assertThat(bp).isLessThan(200));
+    }
+
+    @Test
+    void a_return_takes_users_of_two_ending_cdns_evenly() {
+        assertThat(lastShares("""
+                settings fast
+                edge a weight=40
+                edge b weight=30
+                edge c weight=30
+                1m fail a 100% *
+                3m fail a 0% *
+                4m ending b
+                4m ending c
+                4m capacity a 60%
+                end 15m
+                """)).isEqualTo(Map.of("a", 6000, "b", 2000, "c", 2000));
+    }
+
+    @Test
+    void an_undrained_cdn_replaces_an_ending_one_after_the_window_has_closed() {
+        assertThat(lastShares("""
+                settings fast failback=window windowFrom=0 windowTo=4
+                edge a weight=50
+                edge b weight=50
+                1m drain d b * until 3m
+                6m ending a
+                end 20m
+                """)).containsOnlyKeys("b");
+    }
+
     private static String alarms(String text) {
         return Judge.run(CaseText.read("region default 100%\n" + text)).alarms().toString();
     }

@@ -152,7 +152,9 @@ final class OperatorChecks implements Check {
                     && now.works(region, drain.target(), 120)
                     && now.quorum(region, 60)
                     && edges.stream().allMatch(cdn -> now.drained(region, cdn, 0) || now.dead(region, cdn, 60));
-            if (last) {
+            boolean onOrigins =
+                    now.all(Cdn.Kind.ORIGIN).containsAll(now.before(region).keySet());
+            if (last && !onOrigins) {
                 findings.add(Rule.LAST_EDGE, at(now, region, "drain " + drain.id() + " leaves no working edge"));
             }
         }

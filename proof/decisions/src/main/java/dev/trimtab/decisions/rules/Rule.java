@@ -29,7 +29,7 @@ public enum Rule {
 
     // Operators
     DRAINED("A drained or removed CDN has no users when another one works and has room."),
-    LAST_EDGE("A drain that leaves a region without a working edge is refused."),
+    LAST_EDGE("A drain that leaves a region without a working edge is refused, unless origins serve everybody."),
     ENDING("Users leave a CDN whose contract ends when another one works and has room."),
     CUSTOM_RULE("No change gives a CDN a larger share than a custom rule allows."),
     FROZEN("A freeze holds everything that it names."),
