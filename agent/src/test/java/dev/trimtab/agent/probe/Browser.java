@@ -80,7 +80,7 @@ final class Browser implements AutoCloseable {
     }
 
     /**
-     * @param home a new directory
+     * @param home a new directory within a temporary one
      * @param trust PEM file of a CA that the browser trusts
      * @param ports the port on loopback for each host and port
      */
@@ -96,6 +96,8 @@ final class Browser implements AutoCloseable {
         List<String> command = new ArrayList<>(List.of(
                 "env",
                 "HOME=" + home,
+                // Chromium leaves a socket there, whose path must be short.
+                "TMPDIR=" + home.getParent(),
                 "DBUS_SYSTEM_BUS_ADDRESS=disabled:",
                 "DBUS_SESSION_BUS_ADDRESS=disabled:",
                 "chromium",

@@ -85,6 +85,8 @@ final class JavaCommands {
         command.add(archive);
         command.add("-Xmx" + program.heap);
         command.add("-Djdk.net.hosts.file=" + hosts);
+        // A killed process cannot delete its temporary files. This folder is deleted after the run.
+        command.add("-Djava.io.tmpdir=" + hosts.getParent());
         command.add("-Dvertx.disableDnsResolver=true");
         command.add("-cp");
         command.add(defect.map(classes -> classes + ":").orElse("") + home.resolve("dist/target/lib") + "/*");
