@@ -550,15 +550,14 @@ final class Departures {
         return to.outlasts(ending) && ((ready && othersComeFirst().isEmpty()) || ending.lastDayBegun());
     }
 
-    /** Why the end of a contract waits: a failover needs the room, a return takes these users, or one begins elsewhere. */
+    /** Why the end of a contract waits: a failover needs the room, or the steps of a return take these users along. */
     private Optional<String> othersComeFirst() {
         if (targets().anyMatch(other -> other.unhealthy() && other.heldBp() > 0)) {
             return Optional.of("users of a failing target move first");
         }
         boolean waits = situation.justReturned()
-                || situation.allTargets().stream()
-                        .filter(to -> to.region().equals(region) || !to.returning())
-                        .anyMatch(to -> to.returns().stepsNow());
+                || situation.allTargets().stream().anyMatch(to -> to.returns().stepsNow());
+
         return waits ? Optional.of("it waits for the next step of a return") : Optional.empty();
     }
 

@@ -544,7 +544,7 @@ final class GoalMoves {
                 .filter(to ->
                         which.test(to) && !refused.refuses(to) && to.returns().mayGrow())
                 .toList();
-        // What rounding leaves of a capacity is not worth a write.
+        // No return begins for the few basis points that rounding leaves of a capacity.
         Predicate<Target> room = to -> fullBp(to) > Math.max(to.heldBp(), goal().limited() ? ROUNDING_BP : 0);
         ready.stream()
                 .filter(to -> !room.test(to) && goal().limited() && !complete(to.region(), to.cdn()))

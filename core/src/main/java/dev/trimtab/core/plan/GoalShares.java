@@ -35,11 +35,11 @@ record GoalShares(Situation situation, Plan plan, boolean limited, boolean enoug
     static GoalShares of(Situation situation, Plan base, Predicate<Target> staysAway, List<SafetyRuleSpec> rules) {
         Predicate<Target> away = staysAway.or(GoalShares::returnsLate).or(GoalShares::awaitsHoldDown);
         GoalShares repaired = repaired(situation, base);
+        // A region does not miss a working CDN that ends, if the others replace it.
         Set<RegionId> sound = situation.regions().stream()
                 .filter(region -> situation
                         .targets(region)
-                        // Nobody returns to an ending CDN, so it is not missing.
-                        .filter(target -> !target.ending() || (target.leaving() && target.heldBp() > 0))
+                        .filter(target -> !target.ending() || target.leaving() || !repaired.weightedSuffice(region))
                         .noneMatch(target ->
                                 target.weight() > 0 && (fails(target) || away.test(target) || target.drained())))
                 .collect(Collectors.toSet());
@@ -56,14 +56,22 @@ record GoalShares(Situation situation, Plan plan, boolean limited, boolean enoug
                 .collect(Collectors.toSet());
         Plan before = new Plan(base.name(), start);
         Refused unchanged = new Refused(sound, kept, rules);
-        GoalShares dividedAgain = of(situation, present, before, unchanged, none -> 0);
+        GoalShares dividedAgain = assumed(situation, present, before, unchanged, none -> 0);
         int regionsWithFaults = situation.regions().size() - sound.size();
         if (!dividedAgain.limited || regionsWithFaults < 2) {
             return dividedAgain;
         }
         // Regions that share a full CDN keep their usual parts of it, unless other users need that room.
-        GoalShares withUsualParts = of(situation, present, before, unchanged, target -> target.shareIn(repaired.plan));
+        GoalShares withUsualParts =
+                assumed(situation, present, before, unchanged, target -> target.shareIn(repaired.plan));
         return withUsualParts.servesAsWellAs(dividedAgain) ? withUsualParts : dividedAgain;
+    }
+
+    /** Whether targets that have a weight and do not end serve all users of a region. */
+    private boolean weightedSuffice(RegionId region) {
+        return situation
+                .targets(region)
+                .allMatch(to -> (to.weight() > 0 && !to.ending()) || to.shareIn(plan) <= to.warmBp());
     }
 
     /** Whether no limit is exceeded further, and no origin or standby gets more users. */
@@ -76,10 +84,11 @@ record GoalShares(Situation situation, Plan plan, boolean limited, boolean enoug
 
     /** As if every target worked and none was drained. */
     static GoalShares repaired(Situation situation, Plan base) {
-        return of(situation, situation.repaired(), base, Refused.NOTHING, none -> 0);
+        return assumed(situation, situation.repaired(), base, Refused.NOTHING, none -> 0);
     }
 
-    private static GoalShares of(
+    /** @param as the situation in which some targets count as working */
+    private static GoalShares assumed(
             Situation situation, Situation as, Plan base, Refused kept, ToIntFunction<Target> least) {
         GoalShares withEnding = divided(situation, as, base, kept, least);
         List<Allocation.Users> ending = as.allTargets().stream()

@@ -4,6 +4,7 @@ import dev.trimtab.core.health.Verdict;
 import dev.trimtab.core.intervention.Intervention;
 import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.RegionId;
+import dev.trimtab.core.plan.Plan;
 import dev.trimtab.core.plan.Situation;
 import dev.trimtab.core.plan.TargetStates;
 import dev.trimtab.core.spec.CdnKind;
@@ -31,15 +32,21 @@ public final class LastEdge {
                 .findFirst();
     }
 
-    /** While origins serve everybody, an operator may keep users off a recovered edge. */
+    /** While working origins can carry everybody, an operator may keep users off a recovered edge. */
     private static boolean usersNeedEdge(Situation situation, RegionId region) {
-        return situation.current().stream()
-                .flatMap(plan -> plan.in(region).bp().keySet().stream())
-                .anyMatch(cdn -> situation.name().target(cdn).isEmpty()
-                        || situation.spec().cdn(cdn).kind() != CdnKind.ORIGIN);
+        if (situation.current().isEmpty()) {
+            return false;
+        }
+        Plan plan = situation.published();
+        Predicate<CdnId> suffices = cdn -> situation.name().target(cdn).isPresent()
+                && situation.spec().cdn(cdn).kind() == CdnKind.ORIGIN
+                && !situation.verdict(region, cdn).state().fails()
+                && situation.limits().exceeded(plan).stream()
+                        .noneMatch(limit -> limit.cdn().equals(cdn));
+        return !plan.in(region).bp().keySet().stream().allMatch(suffices);
     }
 
-    /** Two operators must not take out all edges without knowing of each other. */
+    /** Whether another target is drained. Its operator may count on this edge. */
     private static boolean anotherDrained(Intervention.Drain drain, Situation situation, RegionId region) {
         return situation.name().targets().stream()
                 .map(TargetSpec::cdn)

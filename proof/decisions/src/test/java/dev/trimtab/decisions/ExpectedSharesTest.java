@@ -2555,6 +2555,41 @@ class ExpectedSharesTest {
                 """)).containsOnlyKeys("b");
     }
 
+    @Test
+    void a_drain_of_the_last_edge_is_refused_while_the_origin_is_overloaded() {
+        assertThat(lastShares("""
+                settings fast
+                edge a weight=50
+                edge b weight=50
+                origin o
+                1m fail a 100% *
+                2m fail b 100% *
+                4m fail a 0% *
+                4m10s capacity o 40%
+                5m30s drain d a * until 30m
+                end 12m
+                """)).containsOnlyKeys("a");
+    }
+
+    @Test
+    void users_of_a_dead_ending_cdn_leave_the_origin_when_another_region_frees_room() {
+        assertThat(Judge.run(CaseText.read("""
+                settings default
+                region default 60%
+                region de 40%
+                edge a weight=50 capacity=50%
+                edge b weight=50
+                origin o
+                1m ending b
+                2m fail b 100% de
+                5m fail a 100% default
+                end 8m
+                """)).shares())
+                .filteredOn(answer -> answer.region().equals("de"))
+                .last()
+                .satisfies(answer -> assertThat(answer.bp()).containsOnlyKeys("a"));
+    }
+
     private static String alarms(String text) {
         return Judge.run(CaseText.read("region default 100%\n" + text)).alarms().toString();
     }
