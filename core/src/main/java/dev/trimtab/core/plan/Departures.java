@@ -119,8 +119,8 @@ final class Departures {
     }
 
     /**
-     * Until when an origin that has just recovered gets no users of a sorry page or a drain, because an edge is about to recover, too. From the
-     * origin, they would return to it only in steps. Empty for other targets.
+     * Until when an origin that has just recovered gets no users of a sorry page or a drain, because an edge is about to
+     * recover, too. From the origin, they would return to it only in steps. Empty for other targets.
      */
     private Optional<Instant> edgesAwaitedUntil(Target origin) {
         if (origin.edge() || origin.weight() > 0) {
@@ -557,7 +557,6 @@ final class Departures {
         }
         boolean waits = situation.justReturned()
                 || situation.allTargets().stream().anyMatch(to -> to.returns().stepsNow());
-
         return waits ? Optional.of("it waits for the next step of a return") : Optional.empty();
     }
 

@@ -182,7 +182,7 @@ record GoalShares(Situation situation, Plan plan, boolean limited, boolean enoug
                     .targets(region)
                     .filter(target -> target.sorryPage() || target.leaving() || givesBack(target))
                     .forEach(target -> keep.remove(target.cdn()));
-            // An ending CDN keeps only its own users, so that those of a failover return. An origin empties first.
+            // An ending CDN keeps at most its own users, so that those of a failover return. An origin empties first.
             situation
                     .targets(region)
                     .filter(target -> target.ending() && !situation.originStandsIn(region))
