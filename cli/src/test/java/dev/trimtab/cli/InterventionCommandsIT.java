@@ -296,7 +296,7 @@ class InterventionCommandsIT {
     @Test
     void a_drain_of_the_last_edge_gives_exit_code_6_and_suggests_what_to_do() {
         api.view.set(Optional.of(Rounds.allHealthy()));
-        automationWouldMoveUsers();
+        api.useRealEngine();
         script("drain", "west", "--ttl", "1h", "--reason", "x");
         CommandResult refused = script("drain", "east", "--ttl", "1h", "--reason", "x");
         assertThat(refused.exit()).isEqualTo(6);

@@ -3,7 +3,6 @@ package dev.trimtab.controller.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.trimtab.core.intervention.Intervention;
 import dev.trimtab.core.name.ProviderId;
 import dev.trimtab.core.name.Shares;
 import dev.trimtab.core.name.SteeredName;
@@ -11,7 +10,6 @@ import dev.trimtab.core.plan.Move;
 import dev.trimtab.core.safety.Decision;
 import dev.trimtab.core.safety.RuleResult;
 import dev.trimtab.operations.port.ReplacedRecordStore.ReplacedRecords;
-import dev.trimtab.operations.whatif.DryRun;
 import java.net.http.HttpResponse;
 import java.util.List;
 import java.util.Map;
@@ -161,13 +159,7 @@ class InterventionsApiIT extends AgainstRunningApi {
     @Test
     void a_drain_of_the_last_edge_is_refused_until_the_rule_is_overridden() throws Exception {
         api.view.set(Optional.of(Rounds.allHealthy()));
-        api.decide.set(all -> {
-            Intervention added = all.stream()
-                    .filter(one -> !api.interventions.all().contains(one))
-                    .findFirst()
-                    .orElseThrow();
-            return DryRun.decideCommand(added, api.view.get(), all, api.now.get());
-        });
+        api.useRealEngine();
         String first = JSON.readTree(send("POST", "/v1/drains", DRAIN).body())
                 .path("id")
                 .asText();

@@ -36,6 +36,7 @@ import dev.trimtab.operations.fake.MemoryInterventions;
 import dev.trimtab.operations.fake.MemoryReplacedRecords;
 import dev.trimtab.operations.port.AuditTrail;
 import dev.trimtab.operations.port.ReplacedRecordStore.ReplacedRecords;
+import dev.trimtab.operations.whatif.DryRun;
 import dev.trimtab.result.Result;
 import dev.trimtab.sim.shadow.ShadowDrill;
 import dev.trimtab.store.Decisions;
@@ -476,5 +477,16 @@ public final class RunningApi implements AutoCloseable {
         DrillOutcome outcome = new DrillOutcome(DrillOutcome.By.COMPLETED, "the copy moved users away");
         return new ShadowDrill.Shown(
                 events, before, during, moved, restored, Optional.empty(), Optional.empty(), outcome);
+    }
+
+    /** Lets the engine decide about new interventions, instead of a prepared answer. */
+    public void useRealEngine() {
+        decide.set(all -> {
+            Intervention added = all.stream()
+                    .filter(one -> !interventions.all().contains(one))
+                    .findFirst()
+                    .orElseThrow();
+            return DryRun.decideCommand(added, view.get(), all, now.get());
+        });
     }
 }
