@@ -35,7 +35,7 @@ record GoalShares(Situation situation, Plan plan, boolean limited, boolean enoug
     static GoalShares of(Situation situation, Plan base, Predicate<Target> staysAway, List<SafetyRuleSpec> rules) {
         Predicate<Target> away = staysAway.or(GoalShares::returnsLate).or(GoalShares::awaitsHoldDown);
         GoalShares repaired = repaired(situation, base);
-        // A region does not miss a working CDN that ends, if the others replace it.
+        // A working CDN that ends does not count as a fault of its region if the others can replace it.
         Set<RegionId> sound = situation.regions().stream()
                 .filter(region -> situation
                         .targets(region)

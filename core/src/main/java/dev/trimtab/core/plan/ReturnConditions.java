@@ -34,7 +34,7 @@ final class ReturnConditions {
     /** How long a target must be healthy before users return early, because others serve them worse. */
     static final Duration WORSE_AFTER = Duration.ofMinutes(5);
 
-    /** A step that has been due for this long waits for more than a warm cache: it has no room, or a rule holds it. */
+    /** A step that is overdue by this time counts as stuck: it probably has no room, or a rule holds it. */
     private static final Duration STUCK_AFTER = Duration.ofMinutes(5);
 
     private final Target target;

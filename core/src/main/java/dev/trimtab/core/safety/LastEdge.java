@@ -32,7 +32,7 @@ public final class LastEdge {
                 .findFirst();
     }
 
-    /** While working origins can carry everybody, an operator may keep users off a recovered edge. */
+    /** False if nothing is published, or working origins carry all users. A recovered edge may be drained then. */
     private static boolean usersNeedEdge(Situation situation, RegionId region) {
         if (situation.current().isEmpty()) {
             return false;
@@ -54,7 +54,10 @@ public final class LastEdge {
                         && drainOf(situation, region, cdn).isPresent());
     }
 
-    /** Why a drain moves nobody in a region. An edge does not count if its last verdict before the drain was UNHEALTHY. */
+    /**
+     * Returns a refusal if the drain would leave the region without a working edge. An edge counts as failed if its last verdict
+     * before the drain was UNHEALTHY.
+     */
     static Optional<RuleResult> against(Intervention.Drain drain, Situation situation, RegionId region) {
         NameSpec name = situation.name();
         List<CdnId> edges = name.targets().stream()
