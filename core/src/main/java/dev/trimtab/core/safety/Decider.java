@@ -126,15 +126,12 @@ public final class Decider {
             Optional<RuleResult> hold = LastEdge.againstNew(drain, situation);
             if (hold.isPresent()) {
                 Optional<Plan> same = situation.current().map(any -> situation.withoutRemovedRegions());
-                return new Decision(
-                        situation.current(),
+                return decided(
+                        situation,
                         same,
                         Move.OPERATOR,
-                        hold,
                         Disposition.HOLD,
                         hold.get().reason(),
-                        situation.now(),
-                        situation.verdicts(),
                         List.of(hold.get()));
             }
         }
@@ -151,12 +148,33 @@ public final class Decider {
             return heldInterventions.firstEntry().getValue();
         }
         Optional<Outcome> moves =
-                own.stream().anyMatch(this::asksForOtherShares) ? decide(Why.OPERATOR) : Optional.empty();
-        if (moves.isPresent()) {
-            return moves.get().decision();
-        }
-        Decision next = firstWriteOrWait().decision();
-        return next.refusal().isEmpty() ? next : unchanged().decision();
+                decide(Why.OPERATOR).filter(next -> !next.decision().holds());
+        Optional<Planner.Proposal> allowed = moves.flatMap(Outcome::moves);
+        return planner.propose(Why.OPERATOR, Planner.Refused.NOTHING)
+                .filter(asked -> own.stream().anyMatch(one -> fallsShort(one, asked, allowed)))
+                .map(asked -> judged(asked, input.examine(asked), ""))
+                .filter(asked -> asked.decision().holds())
+                .or(() -> moves.filter(any -> own.stream().anyMatch(this::asksForOtherShares)))
+                .or(() -> Optional.of(firstWriteOrWait())
+                        .filter(next -> next.decision().refusal().isEmpty()))
+                .orElseGet(this::unchanged)
+                .decision();
+    }
+
+    /**
+     * Whether, in any region, the allowed moves leave out users whom a drain or pin asks to move. An operator who is told that a drain
+     * is accepted may switch the CDN off.
+     */
+    private boolean fallsShort(Intervention one, Planner.Proposal asked, Optional<Planner.Proposal> allowed) {
+        Plan next = allowed.map(Planner.Proposal::plan).or(asked::base).orElseThrow();
+        return asked.regions().stream()
+                .filter(region -> covers(one, region) && !asked.early().contains(region))
+                .anyMatch(region -> one instanceof Intervention.Drain drain
+                        ? next.in(region).of(drain.cdn())
+                                        > asked.plan().in(region).of(drain.cdn())
+                                && allowed.filter(other -> diverts(asked, other, region))
+                                        .isEmpty()
+                        : !next.in(region).equals(asked.plan().in(region)));
     }
 
     private boolean asksForOtherShares(Intervention one) {
@@ -261,14 +279,11 @@ public final class Decider {
                 }
                 continue;
             }
-            Plan wanted = PlanReasons.explained(situation, moves.plan(), planner.notes());
             String others = held.filter(first -> first.moves().isPresent())
                     .flatMap(first -> first.decision().heldBy())
                     .map(by -> " | other moves are held by " + by.rule() + ": " + by.reason())
                     .orElse("");
-            Decision decision = decided(
-                    situation, wanted, moves.why().move(), allowed(moves, wanted), because(wanted) + others, results);
-            Outcome outcome = new Outcome(decision, proposed, situation);
+            Outcome outcome = judged(moves, results, others);
             if (hold.isEmpty()) {
                 return Optional.of(outcome);
             }
@@ -283,7 +298,9 @@ public final class Decider {
             boolean helps = !shorter.equals(refused)
                     && (why.move() == Move.ESCAPE
                             || planner.propose(why, shorter)
-                                    .filter(other -> !needsDetour || diverts(moves, other))
+                                    .filter(other -> !needsDetour
+                                            || other.regions().stream()
+                                                    .anyMatch(region -> diverts(moves, other, region)))
                                     .isPresent());
             Planner.Refused next = helps ? shorter : refusing(moves, refused);
             if (next.equals(refused)) {
@@ -291,6 +308,19 @@ public final class Decider {
             }
             refused = next;
         }
+    }
+
+    /** The decision about the planner's last proposal. */
+    private Outcome judged(Planner.Proposal moves, List<RuleResult> results, String remark) {
+        Plan wanted = PlanReasons.explained(situation, moves.plan(), planner.notes());
+        Decision decision = decided(
+                situation,
+                Optional.of(wanted),
+                moves.why().move(),
+                allowed(moves, wanted),
+                because(wanted) + remark,
+                results);
+        return new Outcome(decision, Optional.of(moves), situation);
     }
 
     /**
@@ -349,7 +379,7 @@ public final class Decider {
         return hold(results)
                 .map(hold -> decided(
                         situation,
-                        PlanReasons.explained(situation, asked, notes),
+                        Optional.of(PlanReasons.explained(situation, asked, notes)),
                         Move.OPERATOR,
                         Disposition.HOLD,
                         hold.reason(),
@@ -390,7 +420,7 @@ public final class Decider {
     /** A decision with this disposition, unless one of the results holds it. */
     private static Decision decided(
             Situation situation,
-            Plan wanted,
+            Optional<Plan> wanted,
             Move move,
             Disposition disposition,
             String because,
@@ -398,7 +428,7 @@ public final class Decider {
         Optional<RuleResult> hold = hold(results);
         return new Decision(
                 situation.current(),
-                Optional.of(wanted),
+                wanted,
                 move,
                 hold,
                 hold.isPresent() ? Disposition.HOLD : disposition,
@@ -419,12 +449,11 @@ public final class Decider {
                 .toList();
     }
 
-    /** Whether, in any region, another target takes users whom a rule keeps out. Otherwise the rule holds the whole drain. */
-    private static boolean diverts(Planner.Proposal asked, Planner.Proposal limited) {
-        return limited.regions().stream()
-                .anyMatch(region -> limited.gaining(region).stream()
-                        .anyMatch(cdn -> limited.plan().in(region).of(cdn)
-                                > asked.plan().in(region).of(cdn)));
+    /** Whether another target takes users whom a rule keeps out. Otherwise the rule holds the whole drain. */
+    private static boolean diverts(Planner.Proposal asked, Planner.Proposal limited, RegionId region) {
+        return limited.gaining(region).stream()
+                .anyMatch(cdn -> limited.plan().in(region).of(cdn)
+                        > asked.plan().in(region).of(cdn));
     }
 
     /** The rules that hold a move, but may allow a smaller one. */
@@ -529,7 +558,8 @@ public final class Decider {
         if (TargetRules.allTargetsFail(situation.spec(), situation.name(), situation.verdicts())) {
             List<RuleResult> results = allowingRemovedCdns(
                     SafetyReview.examine(input.review(situation.current(), current, Move.REBALANCE)));
-            Decision held = decided(situation, current, Move.REBALANCE, Disposition.KEEP, AS_PLANNED, results);
+            Decision held =
+                    decided(situation, Optional.of(current), Move.REBALANCE, Disposition.KEEP, AS_PLANNED, results);
             if (held.holds()) {
                 return new Outcome(held, Optional.empty(), situation);
             }
@@ -571,7 +601,8 @@ public final class Decider {
         String unwritable = review.noneWritable()
                 ? "; no change could be written: test writes to " + review.unwritableProviders() + " fail"
                 : "";
-        Decision keeps = decided(situation, current, move, Disposition.KEEP, because + unwritable, List.of());
+        Decision keeps =
+                decided(situation, Optional.of(current), move, Disposition.KEEP, because + unwritable, List.of());
         return new Outcome(keeps, Optional.empty(), situation);
     }
 

@@ -1,0 +1,75 @@
+package dev.trimtab.decisions;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.trimtab.decisions.cases.CaseText;
+import dev.trimtab.decisions.rules.Judge;
+import dev.trimtab.decisions.run.Trace;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** A drain or pin is refused if a rule holds its own users in any region, and only then. */
+class ExpectedRefusalsTest {
+    @Test
+    void a_drain_that_a_rule_holds_in_one_region_is_refused() {
+        assertThat(refusals("""
+                edge a weight=50
+                edge b weight=default:25,de:50 atMost=80%
+                edge c weight=default:25,de:0
+                1m fail c 100% de
+                3m drain d a * until 20m
+                """)).singleElement().asString().contains("limit-b");
+    }
+
+    @Test
+    void a_drain_that_finds_a_detour_in_only_one_region_is_refused() {
+        assertThat(refusals("""
+                edge a weight=70
+                edge b weight=30 atMost=80%
+                edge c
+                1m fail c 100% de
+                3m drain d a * until 20m
+                """)).singleElement().asString().contains("limit-b");
+    }
+
+    @Test
+    void a_drain_that_finds_a_detour_everywhere_is_accepted() {
+        assertThat(refusals("""
+                edge a weight=70
+                edge b weight=30 atMost=80%
+                edge c
+                3m drain d a * until 20m
+                """)).isEmpty();
+    }
+
+    @Test
+    void a_pin_is_refused_if_the_origin_can_carry_only_one_of_its_regions() {
+        assertThat(refusals("""
+                edge a weight=100
+                origin o capacity=40%
+                1m pin p * a=50%,o=50% until 10m
+                """)).singleElement().asString().contains("origin-load");
+    }
+
+    @Test
+    void a_held_drain_of_another_region_refuses_no_drain_that_only_lacks_room() {
+        assertThat(refusals("""
+                edge a weight=default:0,de:50
+                edge b weight=default:0,de:50 capacity=25% atMost=60%
+                edge c weight=default:50,de:0
+                edge e weight=default:50,de:0 capacity=25%
+                0m fail a 100% default
+                0m fail b 100% default
+                0m fail c 100% de
+                0m fail e 100% de
+                1m drain old a de until 20m
+                2m capacity b 90%
+                4m drain new c default until 20m
+                """)).isEmpty();
+    }
+
+    private static List<Trace.Refusal> refusals(String text) {
+        return Judge.run(CaseText.read("region default 50%\nregion de 50%\nend 5m\n" + text))
+                .refused();
+    }
+}
