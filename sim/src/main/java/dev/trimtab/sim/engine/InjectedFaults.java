@@ -285,7 +285,7 @@ final class InjectedFaults {
         return SafetyReview.examine(input).stream().anyMatch(RuleResult::holds);
     }
 
-    /** An operator's drain. It is refused if its dry run shows that a safety rule would stop it. */
+    /** An operator's drain. It is refused if the API would refuse it. */
     private void drain(Script.Inject inject, Instant at) {
         String target = inject.word("target").orElse("");
         Duration ttl = inject.duration("ttl").filter(it -> !it.isZero()).orElse(A_DAY);
@@ -300,8 +300,7 @@ final class InjectedFaults {
                 new ArrayList<>(engine.world().store().interventions().all());
         all.add(drain);
         Decision decision = DryRun.decideCommand(drain, engine.view(), all, at).get(name);
-        boolean held = decision != null && (decision.holds() || decision.keeps());
-        if (held) {
+        if (decision != null && decision.refusal().isPresent()) {
             refused.add("drain " + target);
         } else {
             engine.world().store().interventions().put(drain);
