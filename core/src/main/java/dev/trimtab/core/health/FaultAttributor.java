@@ -93,8 +93,8 @@ final class FaultAttributor {
 
     private Finding edge(TargetEvaluation edge) {
         if (originAtFault(edge) && !hasOwnOutage(edge)) {
-            if (edge.state().usable() && edges.stream().anyMatch(this::hasOwnOutage)) {
-                // It stays usable, because it serves the users of the other edge better.
+            if (edge.state().usable() && (edges.stream().anyMatch(this::hasOwnOutage) || outlivesOrigin(edge))) {
+                // It stays usable, because it serves users better than the target that is down.
                 return new Finding(edge.state(), Attribution.ORIGIN, originReason(edge));
             }
             return allFailBelowHttp()
@@ -148,6 +148,15 @@ final class FaultAttributor {
                                 && twiceAsOften(edge, all, one -> one.evidence().present()))
                         || (edge.worstRequest(2).allFailed()
                                 && twiceAsOften(edge, edges, TargetEvaluation::worstRequest)));
+    }
+
+    /** Whether an origin is down, and certainly fails more than twice as often as this edge, which may answer from its cache. */
+    private boolean outlivesOrigin(TargetEvaluation edge) {
+        return origins.stream()
+                .anyMatch(origin -> origin.failsBehindCdns()
+                        && origin.evidence().last().allFailed()
+                        && twiceAsOften(
+                                origin, List.of(edge), one -> one.evidence().present()));
     }
 
     private static boolean twiceAsOften(
