@@ -107,13 +107,23 @@ final class Allocation {
         return full.stream().anyMatch(CapacityLimits.Limit::origin);
     }
 
+    /** Whether a change raises the load under a limit that stopped users of the last move. */
+    boolean loadsFullLimit(Plan from, Plan to) {
+        return full.stream().anyMatch(limit -> limit.load(to) > limit.load(from) + CapacityLimits.ROUNDING_BP);
+    }
+
+    /** Whether waiting may bring more room under a limit that stopped users of a region. */
+    boolean roomMayGrow(RegionId region) {
+        return stopping(region).anyMatch(limits::drifts);
+    }
+
+    private Stream<CapacityLimits.Limit> stopping(RegionId region) {
+        return full.stream().filter(limit -> limit.regions().contains(region));
+    }
+
     /** The limits that stopped users of a region, for reasons. */
     String fullIn(RegionId region) {
-        return full.stream()
-                .filter(limit -> limit.regions().contains(region))
-                .map(CapacityLimits.Limit::toString)
-                .distinct()
-                .collect(Collectors.joining(", "));
+        return stopping(region).map(CapacityLimits.Limit::toString).distinct().collect(Collectors.joining(", "));
     }
 
     SortedMap<CdnId, Integer> in(RegionId region) {

@@ -48,7 +48,7 @@ public final class CapacityLimits {
     private static final double GIVEN_UP_TO = 0.95;
 
     /** Shares are whole basis points, so a plan that fills a limit may exceed it by half of one. */
-    private static final double ROUNDING_BP = 0.5;
+    static final double ROUNDING_BP = 0.5;
 
     /** Assumed for a dead CDN that reports less, unless its cache is configured or working CDNs have less, too. */
     private static final double USUAL_HIT_RATIO = 0.9;
@@ -361,6 +361,11 @@ public final class CapacityLimits {
     boolean full(Target target) {
         return of(target).stream()
                 .anyMatch(limit -> limit.load(situation.published()) + TRICKLE_BP >= limit.limitBp() * GIVEN_UP_TO);
+    }
+
+    /** Whether the load under a limit changes without any move: with the measured demand, or with the hit ratios of caches. */
+    boolean drifts(Limit limit) {
+        return demandMoves || limit.cost().values().stream().anyMatch(byCdn -> byCdn.size() > 1);
     }
 
     /** Whether no limit is exceeded. */

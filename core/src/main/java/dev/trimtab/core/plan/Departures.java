@@ -444,7 +444,7 @@ final class Departures {
 
     /** Part of the users of each target that fails partly or whose contract ends, if others serve them better. */
     List<Departure> reliefs() {
-        return reliefDue() ? each(this::relief) : List.of();
+        return each(from -> reliefDue(from) ? relief(from) : Optional.empty());
     }
 
     /** Limits what a partial move gives a CDN in its hold-down. Its step depends on its own share, not on those of the others. */
@@ -463,10 +463,15 @@ final class Departures {
         return all;
     }
 
-    /** Whether the pause since the last partial move has passed. All regions and CDNs share it. */
-    private boolean reliefDue() {
-        return !situation.anyState(
-                state -> state instanceof TargetState.Eased last && situation.justStepped(last.steppedAt()));
+    /**
+     * Whether the pause since the last partial move has passed. All regions share it, so that one fault needs few writes. Users who
+     * get errors do not wait after a move away from another CDN.
+     */
+    private boolean reliefDue(Target from) {
+        return situation.allTargets().stream()
+                .filter(other -> !from.failsPartly() || other.cdn().equals(from.cdn()))
+                .noneMatch(other ->
+                        other.state() instanceof TargetState.Eased last && situation.justStepped(last.steppedAt()));
     }
 
     private Optional<Departure> relief(Target from) {
@@ -616,13 +621,17 @@ final class Departures {
         return !situation.oneAnswer() && from.weight() > 0;
     }
 
-    /** Whether a standby has errors, and no edge is about to take its users back in steps. */
+    /**
+     * Whether a standby has errors, and no edge is about to take its users back in steps. With one answer they wait for a stuck
+     * return, too: otherwise their cache misses would reach the origin unchecked.
+     */
     private boolean standbyFailsWithoutReturn(Target from) {
         Predicate<Target> returns = to -> to.weight() > 0
                 && !to.ending()
                 && to.returns().pastHoldDown()
                 && to.returns().expected()
-                && to.returns().open();
+                && to.returns().open()
+                && (situation.oneAnswer() || !to.returns().stuck());
         return degradedStandby(from) && targets().noneMatch(returns.and(to -> alternative(from, to)));
     }
 

@@ -152,7 +152,20 @@ final class GoalMoves {
                 }
             }
         }
-        return worthAWrite.test(plan) ? Proposal.of(situation, Why.REBALANCE, same, plan, asks) : Optional.empty();
+        return worthAWrite.test(plan)
+                ? Proposal.of(situation, Why.REBALANCE, same, plan, asks)
+                : warming(refused, plan);
+    }
+
+    /** The first users for a cold cache, if even the best plan moves hardly anybody off an overloaded target. */
+    private Optional<Proposal> warming(Refused refused, Plan best) {
+        Plan same = situation.published();
+        if (situation.oneAnswer() || limits.allow(best) || same.moved(best) >= CHANGE_MIN_BP) {
+            return Optional.empty();
+        }
+        List<Allocation.Users> waiting = overflow(withFullTargets(refused, same), same, Recovered.ALLOWED, 0);
+        return new CacheWarming(situation, limits.and(refused.shortening()), same, waiting)
+                .propose(Why.REBALANCE, notes);
     }
 
     /** A move in the largest whole parts that end the overload of edges. The load of an origin changes too often for small parts. */
@@ -290,10 +303,7 @@ final class GoalMoves {
     /** Targets above their limits give up as many users as they must, as far as others have room for them. */
     private Plan withoutOverload(Refused refused, Plan plan, Recovered recovered) {
         List<CapacityLimits.Limit> exceeded = limits.exceeded(plan);
-        Refused full = refused;
-        for (CapacityLimits.Limit limit : exceeded) {
-            full = full.with(limit);
-        }
+        Refused full = withFullTargets(refused, plan);
         Plan best = plan;
         int bestPercent = 0;
         // Where one region has no room, the others give up more. The least percentage that does it: by tens, then
@@ -316,11 +326,24 @@ final class GoalMoves {
         return best;
     }
 
-    /**
-     * In every region, full targets give up their excess and this percentage of their users. Freeing a reserve is not worth
-     * another one's reserve.
-     */
+    private Refused withFullTargets(Refused refused, Plan plan) {
+        Refused all = refused;
+        for (CapacityLimits.Limit limit : limits.exceeded(plan)) {
+            all = all.with(limit);
+        }
+        return all;
+    }
+
+    /** The plan after the {@link #overflow} has left. Freeing a reserve is not worth another one's reserve. */
     private Plan shedding(Refused full, Plan plan, Recovered recovered, int percent) {
+        Allocation allocation = new Allocation(situation, limits.and(full.shortening()), plan)
+                .with(limits.allow(plan) ? CapacityLimits.Use.WITH_RESERVE : situation.use());
+        allocation.move(overflow(full, plan, recovered, percent));
+        return allocation.plan();
+    }
+
+    /** In every region, full targets give up their excess and this percentage of their users. */
+    private List<Allocation.Users> overflow(Refused full, Plan plan, Recovered recovered, int percent) {
         TreeMap<TargetStates.Key, Allocation.Users> leaving = new TreeMap<>();
         for (CapacityLimits.Limit limit : limits.exceeded(plan)) {
             double part = Math.min(1, limits.excess(limit, plan) + percent / 100.0);
@@ -337,10 +360,7 @@ final class GoalMoves {
                         (one, other) -> one.bp() > other.bp() ? one : other);
             }
         }
-        Allocation allocation = new Allocation(situation, limits.and(full.shortening()), plan)
-                .with(limits.allow(plan) ? CapacityLimits.Use.WITH_RESERVE : situation.use());
-        allocation.move(List.copyOf(leaving.values()));
-        return allocation.plan();
+        return List.copyOf(leaving.values());
     }
 
     /** Whether a target takes users only of one that is above its limit, not of one that is in its reserve. */
@@ -371,11 +391,16 @@ final class GoalMoves {
         return before.equals(after)
                 || (before.movedTo(after) < least
                         && before.bp().keySet().equals(after.bp().keySet())
-                        && situation
-                                .name()
-                                .configuredShares(region)
-                                .filter(after::equals)
-                                .isEmpty());
+                        && !lasting(region, after));
+    }
+
+    /** Whether these are the configured shares, or what they become without a CDN whose contract ends. */
+    private boolean lasting(RegionId region, Shares shares) {
+        return situation.targets(region).anyMatch(Target::ending)
+                ? situation.targetStates().allIn()
+                        && !goal().limited()
+                        && shares.equals(goal().plan().in(region))
+                : situation.name().configuredShares(region).equals(Optional.of(shares));
     }
 
     /** Whether a return is under way in any region. Its next step also brings the other shares to their weights: one write, not two. */
@@ -417,18 +442,22 @@ final class GoalMoves {
 
     /**
      * The users whom a target takes although signals hold it: those on an origin or a standby while no target has failed, as after
-     * a drill that the same signals stopped. Without a value for its demand, it may have no room for them. Users of a standby go to reported
-     * errors only if that halves theirs.
+     * a drill that the same signals stopped. Without a value for its demand, it may have no room for them. They go to reported errors only
+     * if that halves theirs, or from an origin that does not serve them for lack of room.
      */
     private int strandedBp(Target to) {
         if (SignalGate.limitUnknown(to)
                 || situation.probed(to.region()).anyMatch(other -> other.weight() > 0 && !other.in())) {
             return 0;
         }
+        boolean afterPin =
+                situation.changed().filter(last -> last.move() == Move.OPERATOR).isPresent();
+        boolean hadRoom = afterPin || limits.of(to).isEmpty();
         return situation
                 .targets(to.region())
                 .filter(from -> from.standsIn()
-                        && (!from.edge() || SignalGate.holdsMove(from, to).isEmpty()))
+                        && ((!from.edge() && hadRoom)
+                                || SignalGate.holdsMove(from, to).isEmpty()))
                 .mapToInt(from -> from.heldBp() - from.warmBp())
                 .sum();
     }
@@ -479,8 +508,7 @@ final class GoalMoves {
             return withoutFull(refused, which, full.get(), growing);
         }
         Plan plan = base.toward(next, fit.part());
-        int waiting = waiting(base);
-        if (waiting > 0 && waiting(plan) > waiting - MORE_BP) {
+        if (takesAwaitedRoom(base, plan)) {
             note(growing, to -> "a return waits until users have left a failing target or a sorry page");
             return Optional.empty();
         }
@@ -583,10 +611,17 @@ final class GoalMoves {
         return fit.by().filter(by -> base.moved(whole) * fit.part() < MORE_BP);
     }
 
-    /** How many users would have to stay on a failing target or a sorry page for lack of room, in basis points of all regions. */
-    private int waiting(Plan plan) {
-        Situation after = situation.after(plan);
-        return Allocation.sum(new Allocation(after, limits, plan).move(leaving(after, Departures::failovers)));
+    /** Whether a step loads a limit that keeps users on a failing target or a sorry page, without letting clearly more of them leave. */
+    private boolean takesAwaitedRoom(Plan base, Plan step) {
+        Situation before = situation.after(base);
+        Allocation failover = new Allocation(before, limits, base);
+        int waiting = Allocation.sum(failover.move(leaving(before, Departures::failovers)));
+        if (waiting == 0 || !failover.loadsFullLimit(base, step)) {
+            return false;
+        }
+        Situation after = situation.after(step);
+        return Allocation.sum(new Allocation(after, limits, step).move(leaving(after, Departures::failovers)))
+                > waiting - MORE_BP;
     }
 
     /** The users who should leave and have targets to go to. */

@@ -19,7 +19,6 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -363,22 +362,19 @@ public final class Planner {
                                         ? List.of()
                                         : Departures.insteadOf(full, refused, recovered)));
         boolean asks = situation.name().automation() == Automation.RECOMMEND;
-        if (why != Why.RELIEF
-                && !situation.oneAnswer()
+        if (!situation.oneAnswer()
                 && !left.isEmpty()
                 && base.moved(allocation.plan()) < (asks ? GoalMoves.MORE_BP : MOVE_MIN_BP)) {
-            Optional<Proposal> warming = warming(why, room, base, left);
+            Optional<Proposal> warming = new CacheWarming(situation, room, base, left).propose(why, this::note);
             if (warming.isPresent()) {
+                noteRelief(why, leaving, warming.get().plan());
                 return warming;
             }
             if (why == Why.FAILOVER) {
                 left = allocation.moveOffDeadEdges(left);
             }
         }
-        if (why == Why.RELIEF) {
-            leaving.forEach(users ->
-                    noteRelief(situation.target(users.region(), users.from().orElseThrow()), allocation.plan()));
-        }
+        noteRelief(why, leaving, allocation.plan());
         situation.regions().stream()
                 .filter(region ->
                         leaving.stream().noneMatch(users -> users.region().equals(region))
@@ -392,7 +388,7 @@ public final class Planner {
             }
             CdnId from = users.from().orElseThrow();
             int moved = base.in(region).movedTo(allocation.shares(region));
-            boolean waits = tooSmall(why, situation.target(region, from), moved);
+            boolean waits = tooSmall(why, situation.target(region, from), moved, allocation);
             note(
                     region,
                     from + " keeps "
@@ -437,67 +433,16 @@ public final class Planner {
                                 && !TargetComparison.large(from.verdict(), other.verdict()));
     }
 
-    private void noteRelief(Target from, Plan plan) {
-        int lost = from.heldBp() - from.shareIn(plan);
-        if (lost >= Math.min(MOVE_MIN_BP, from.heldBp())) {
-            note(
-                    from.region(),
-                    from + " gives up " + Shares.percent(lost) + ": "
-                            + (from.ending()
-                                    ? from.endOfContract()
-                                    : from.verdict().reason()));
-        }
-    }
-
-    /**
-     * The first percent for a cold cache. Without users it would never warm up for the others. It may use the origin's
-     * headroom. Users of a dead edge do not wait even for that: the expected load contains misses that the edge no longer sends.
-     */
-    private Optional<Proposal> warming(Why why, CapacityLimits room, Plan base, List<Allocation.Users> waiting) {
-        Predicate<Target> needed = neededLater(room, base, waiting);
-        Plan plan = base;
-        for (Allocation.Users users : waiting) {
-            RegionId region = users.region();
-            Target from = situation.target(region, users.from().orElseThrow());
-            boolean dead = why == Why.FAILOVER && from.unhealthyEdge();
-            for (CdnId cold : users.to().stream().flatMap(List::stream).toList()) {
-                Target to = situation.target(region, cold);
-                if (to.cacheUnused() && needed.test(to) && plan.in(region).equals(base.in(region))) {
-                    Allocation more = new Allocation(situation, room, plan)
-                            .with(dead ? CapacityLimits.Use.DIRECT : CapacityLimits.Use.HEADROOM);
-                    Allocation.Users few = new Allocation.Users(
-                            region, users.from(), CapacityLimits.TRICKLE_BP, List.of(List.of(cold)));
-                    if (users.bp() >= few.bp() && more.move(List.of(few)).isEmpty()) {
-                        plan = more.plan();
-                        note(
-                                region,
-                                "the origin is at its limit: the other users follow when the cache of " + cold
-                                        + " is warm");
-                    }
-                }
+    private void noteRelief(Why why, List<Allocation.Users> leaving, Plan plan) {
+        for (Allocation.Users users : leaving) {
+            Target from = situation.target(users.region(), users.from().orElseThrow());
+            int lost = from.heldBp() - from.shareIn(plan);
+            if (why == Why.RELIEF && lost >= Math.min(MOVE_MIN_BP, from.heldBp())) {
+                String reason =
+                        from.ending() ? from.endOfContract() : from.verdict().reason();
+                note(from.region(), from + " gives up " + Shares.percent(lost) + ": " + reason);
             }
         }
-        return Proposal.of(situation, why, base, plan, false);
-    }
-
-    /** The edges that waiting users will need: for their capacity, or because the others load the origin too much even when warm. */
-    private Predicate<Target> neededLater(CapacityLimits room, Plan base, List<Allocation.Users> waiting) {
-        Allocation direct = new Allocation(situation, room, base).with(CapacityLimits.Use.DIRECT);
-        direct.move(waiting);
-        return to -> direct.shares(to.region()).of(to.cdn()) > to.shareIn(base)
-                || (to.healthy() && cachesBetterThanOneInUse(to) && originFullWhenWarm(base, waiting));
-    }
-
-    private boolean cachesBetterThanOneInUse(Target edge) {
-        return situation
-                .probed(edge.region())
-                .anyMatch(other -> other.heldBp() > 0 && !other.leaving() && edge.cachesBetterThan(other));
-    }
-
-    private boolean originFullWhenWarm(Plan base, List<Allocation.Users> waiting) {
-        Allocation warm = new Allocation(situation, CapacityLimits.whenWarm(situation), base);
-        warm.move(waiting);
-        return warm.fillsOrigin();
     }
 
     /** Moves that a limit shortens go in whole parts. In regions with room for all who leave, all of them go. */
@@ -540,8 +485,8 @@ public final class Planner {
         return stay;
     }
 
-    /** Whether a part of a move waits, so that a move that a limit shortens needs few writes. */
-    private boolean tooSmall(Why why, Target from, int movedBp) {
+    /** Whether a part of a move waits for more room, so that a move that a limit shortens needs few writes. */
+    private boolean tooSmall(Why why, Target from, int movedBp, Allocation allocation) {
         if (why == Why.RELIEF && from.returns().reducedForLatency()) {
             // Otherwise these users would go back and forth with every small change of demand.
             return movedBp < situation.failback().stepMaxBp();
@@ -555,7 +500,11 @@ public final class Planner {
         boolean continues = from.sorryPage()
                 || (from.state() instanceof TargetState.Out && !newFault)
                 || from.state() instanceof TargetState.Drained;
-        return movedBp < MOVE_MIN_BP || (movedBp < LARGE_BP && continues && situation.justChanged(why));
+        return movedBp < MOVE_MIN_BP
+                || (movedBp < LARGE_BP
+                        && continues
+                        && situation.justChanged(why)
+                        && allocation.roomMayGrow(from.region()));
     }
 
     // ---- operators

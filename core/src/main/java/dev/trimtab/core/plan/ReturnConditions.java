@@ -110,14 +110,10 @@ final class ReturnConditions {
     private boolean anEdgeServesAll() {
         return situation
                 .probed(target.region())
-                .anyMatch(edge -> edge.edge()
+                .anyMatch(edge -> edge.availableEdge()
                         && edge.weight() > 0
-                        && edge.healthy()
                         && edge.downIn().isEmpty()
                         && edge.returns().pastHoldDown()
-                        && edge.barred().isEmpty()
-                        && !edge.drained()
-                        && !edge.ending()
                         && edge.spec().usableShareBp() == Shares.WHOLE);
     }
 
@@ -173,13 +169,20 @@ final class ReturnConditions {
 
     /** Whether a step of a return is due, and not stuck. */
     boolean stepsNow() {
-        Optional<Instant> due = target.state() instanceof TargetState.Returning last
+        return nextStepAt().isPresent() && !stuck() && !asksFirst() && open() && mayGrow();
+    }
+
+    /** Whether the next step of its return is long overdue. */
+    boolean stuck() {
+        return nextStepAt()
+                .filter(at -> situation.reached(at.plus(STUCK_AFTER)))
+                .isPresent();
+    }
+
+    private Optional<Instant> nextStepAt() {
+        return target.state() instanceof TargetState.Returning last
                 ? Optional.of(last.steppedAt().plus(failback.stepEvery()))
                 : target.state().returnsAt();
-        return due.filter(at -> !situation.reached(at.plus(STUCK_AFTER))).isPresent()
-                && !asksFirst()
-                && open()
-                && mayGrow();
     }
 
     /** Whether a return begins only with an operator's approval. It is offered between the steps of others, too. */
@@ -317,18 +320,21 @@ final class ReturnConditions {
     }
 
     /**
-     * Whether an edge is only slow, no edge is healthy, and users are on an origin that is not much faster. Their load on the
-     * origin may be what slows the edges, so waiting would never end.
+     * Whether an edge is only slow, users are on an origin that is not much faster, and no healthy edge can take them. Their load
+     * on the origin may be what slows the edges, so waiting would never end.
      */
     private boolean slowButNeeded() {
         return target.edge()
                 && target.verdict().slowOnly()
-                && situation.probed(target.region()).noneMatch(other -> other.edge() && other.healthy())
                 && situation
                         .probed(target.region())
                         .anyMatch(origin -> !origin.edge()
                                 && origin.standsIn()
-                                && !TargetComparison.gains(target.verdict(), origin.verdict()));
+                                && !TargetComparison.gains(target.verdict(), origin.verdict()))
+                && situation
+                        .probed(target.region())
+                        .noneMatch(other ->
+                                other.availableEdge() && !situation.limits().full(other));
     }
 
     /** What the users who left the CDN wait for, and until when; empty when none wait. */

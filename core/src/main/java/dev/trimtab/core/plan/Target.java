@@ -125,6 +125,11 @@ record Target(Situation situation, RegionId region, CdnId cdn) {
         return is(Verdict.State.DEGRADED) && !verdict().slowOnly();
     }
 
+    /** Whether it is a healthy edge that neither an operator nor the configuration keeps users from. */
+    boolean availableEdge() {
+        return edge() && healthy() && !drained() && barred().isEmpty() && !ending();
+    }
+
     boolean unhealthyEdge() {
         return edge() && unhealthy();
     }

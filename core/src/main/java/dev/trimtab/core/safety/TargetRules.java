@@ -281,13 +281,11 @@ public final class TargetRules {
                                 + " in requests per second is not checked, the demand is unknown");
     }
 
-    /** Whether a step of a return, or a failover or drain to edges, is so small that it may use the headroom. */
+    /** Whether a step of a return, or any move to edges except a pin, is so small that it may use the headroom. */
     private static boolean trickle(SafetyReview.Input input) {
-        // An operator's move without a pin is a drain.
-        boolean drain =
-                input.move() == Move.OPERATOR && input.changedRegions().stream().noneMatch(input.situation()::pinned);
+        boolean pin = input.changedRegions().stream().anyMatch(input.situation()::pinned);
         boolean toEdges = input.targets(CdnKind.ORIGIN).noneMatch(input::gains);
-        return (input.move() == Move.RETURN || (toEdges && (drain || input.move() == Move.ESCAPE)))
+        return (input.move() == Move.RETURN || (toEdges && !pin))
                 && input.current().isPresent()
                 && input.wanted().shares().keySet().stream()
                         .allMatch(region -> input.moved(region) <= CapacityLimits.TRICKLE_BP);

@@ -30,7 +30,7 @@ class InterventionEndsTest {
         world.with(Specs.edge(B).maxShareBp(6_000));
         world.interventions().put(new Intervention.Drain("d1", A, new TreeSet<>(), new TreeSet<>(), claim()));
         world.run(Duration.ofSeconds(10));
-        world.degrade(A, FailureClass.LATENCY);
+        world.degrade(A, FailureClass.STATUS);
         world.run(Duration.ofSeconds(30));
         assertThat(world.view().verdicts().get(RegionId.DEFAULT).get(A).state()).isEqualTo(Verdict.State.DEGRADED);
         int kept = world.published().of(A);

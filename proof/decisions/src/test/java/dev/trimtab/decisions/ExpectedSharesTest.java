@@ -2590,6 +2590,147 @@ class ExpectedSharesTest {
                 .satisfies(answer -> assertThat(answer.bp()).containsOnlyKeys("a"));
     }
 
+    @Test
+    void an_edge_that_outlives_the_origin_is_better_than_a_sorry_page() {
+        assertThat(lastShares("""
+                edge a weight=100
+                origin o
+                static s
+                1m fail a 100% *
+                5m fail a 20% *
+                12m fail o 100% *
+                end 16m
+                """)).containsOnlyKeys("a");
+    }
+
+    @Test
+    void users_who_cannot_leave_a_dead_cdn_hold_no_return_that_leaves_their_room_alone() {
+        assertThat(lastSharesIn("default", """
+                settings fast
+                region de 50%
+                edge a weight=100
+                edge b capacity=30%
+                edge c
+                1m fail c 100% de
+                2m fail a 100% *
+                5m fail a 0% default
+                end 12m
+                """)).containsOnlyKeys("a");
+    }
+
+    @Test
+    void an_overload_warms_a_cold_cache_although_the_origin_is_at_its_limit() {
+        assertThat(lastShares("""
+                edge a weight=100 capacity=80% warm=90% cold=10%
+                edge s warm=90% cold=10%
+                origin o capacity=14%
+                0m demand 70%
+                5m demand 120%
+                end 20m
+                """)).hasEntrySatisfying("s", bp -> assertThat(bp).isGreaterThan(3_333));
+    }
+
+    @Test
+    void errors_warm_a_cold_cache_although_the_origin_is_at_its_limit() {
+        assertThat(lastShares("""
+                edge a weight=100 warm=90% cold=10%
+                edge s warm=90% cold=10%
+                origin o capacity=12%
+                0m demand 105%
+                1m fail a 20% *
+                end 32m
+                """)).hasEntrySatisfying("s", bp -> assertThat(bp).isGreaterThan(1_000));
+    }
+
+    @Test
+    void an_overloaded_origin_warms_a_cache_that_saves_it_nothing_at_first() {
+        assertThat(lastShares("""
+                edge a weight=100 warm=90% cold=0%
+                origin o capacity=60%
+                0m demand 50%
+                1m fail a 100% *
+                3m fail a 0% *
+                5m demand 100%
+                end 12m
+                """)).containsOnlyKeys("a");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"drain d b * until 1h", "capacity b 25%"})
+    void users_leave_the_origin_for_a_slow_cdn_if_the_healthy_one_cannot_take_them(String event) {
+        assertThat(lastShares("""
+                settings fast
+                edge a weight=80
+                edge b weight=20
+                origin o
+                1m %s
+                2m fail a 100%% *
+                5m fail a 0%% *
+                5m slow a 180%% *
+                end 12m
+                """.formatted(event))).containsKey("a").doesNotContainKey("o");
+    }
+
+    @Test
+    void users_leave_a_standby_with_errors_if_their_return_is_stuck() {
+        assertThat(lastShares("""
+                settings default changesPerHour=8
+                edge a weight=100
+                edge s
+                1m fail a 100% *
+                3m fail a 0% *
+                30m fail s 15% *
+                end 42m
+                """)).containsOnlyKeys("a");
+    }
+
+    @Test
+    void a_move_for_latency_delays_no_move_away_from_errors() {
+        assertThat(lastSharesIn("de", """
+                region de 50%
+                edge a weight=50
+                edge b weight=50
+                1m slow a 400% default
+                6m fail b 25% de
+                end 11m
+                """))
+                .hasEntrySatisfying("a", bp -> assertThat(bp).isGreaterThan(5_000));
+    }
+
+    @Test
+    void the_others_reach_their_weights_exactly_after_a_contract_has_ended() {
+        assertThat(lastShares("""
+                settings fast
+                edge a weight=100
+                edge b weight=30
+                edge c weight=10
+                0m signal b unknown
+                1m ending c
+                5m signal b 0%
+                end 10m
+                """)).isEqualTo(Map.of("a", 7692, "b", 2308));
+    }
+
+    @Test
+    void users_on_the_origin_go_to_a_limited_cdn_with_reported_errors_when_their_pin_ends() {
+        assertThat(lastShares("""
+                edge a weight=100 capacity=90%
+                edge b weight=100
+                origin o
+                1m pin p * a=25%,b=50%,o=25% until 5m
+                2m signal a 10%
+                end 8m
+                """)).isEqualTo(Map.of("a", 5000, "b", 5000));
+    }
+
+    private static Map<String, Integer> lastSharesIn(String region, String text) {
+        return Judge.run(CaseText.read("region default 50%\n" + text)).shares().stream()
+                .filter(answer -> answer.region().equals(region))
+                .toList()
+                .getLast()
+                .bp();
+    }
+
     private static String alarms(String text) {
         return Judge.run(CaseText.read("region default 100%\n" + text)).alarms().toString();
     }

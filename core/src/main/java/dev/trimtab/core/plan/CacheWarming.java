@@ -1,0 +1,66 @@
+package dev.trimtab.core.plan;
+
+import dev.trimtab.core.name.CdnId;
+import dev.trimtab.core.name.RegionId;
+import dev.trimtab.core.plan.Planner.Proposal;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.Predicate;
+
+/**
+ * The first percent for a cold cache, when the origin's limit stops a move. Without users it would never warm up for the others.
+ * This percent may use the origin's headroom.
+ *
+ * @param base the shares before the move
+ * @param waiting the users who cannot move
+ */
+record CacheWarming(Situation situation, CapacityLimits limits, Plan base, List<Allocation.Users> waiting) {
+    /** Users of a dead edge ignore the headroom, too: the expected load contains misses that the edge no longer sends. */
+    Optional<Proposal> propose(Why why, BiConsumer<RegionId, String> notes) {
+        Predicate<Target> needed = neededLater();
+        Plan plan = base;
+        for (Allocation.Users users : waiting) {
+            RegionId region = users.region();
+            Target from = situation.target(region, users.from().orElseThrow());
+            boolean dead = why == Why.FAILOVER && from.unhealthyEdge();
+            for (CdnId cold : users.to().stream().flatMap(List::stream).toList()) {
+                Target to = situation.target(region, cold);
+                if (to.cacheUnused() && needed.test(to) && plan.in(region).equals(base.in(region))) {
+                    Allocation more = new Allocation(situation, limits, plan)
+                            .with(dead ? CapacityLimits.Use.DIRECT : CapacityLimits.Use.HEADROOM);
+                    Allocation.Users few = new Allocation.Users(
+                            region, users.from(), CapacityLimits.TRICKLE_BP, List.of(List.of(cold)));
+                    if (users.bp() >= few.bp() && more.move(List.of(few)).isEmpty()) {
+                        plan = more.plan();
+                        notes.accept(
+                                region,
+                                "the origin is at its limit: the other users follow when the cache of " + cold
+                                        + " is warm");
+                    }
+                }
+            }
+        }
+        return Proposal.of(situation, why, base, plan, false);
+    }
+
+    /** The edges that waiting users will need: for their capacity, or because the others load the origin too much even when warm. */
+    private Predicate<Target> neededLater() {
+        Allocation direct = new Allocation(situation, limits, base).with(CapacityLimits.Use.DIRECT);
+        direct.move(waiting);
+        return to -> direct.shares(to.region()).of(to.cdn()) > to.shareIn(base)
+                || (to.healthy() && cachesBetterThanOneInUse(to) && originFullWhenWarm());
+    }
+
+    private boolean cachesBetterThanOneInUse(Target edge) {
+        return situation
+                .probed(edge.region())
+                .anyMatch(other -> other.heldBp() > 0 && !other.leaving() && edge.cachesBetterThan(other));
+    }
+
+    private boolean originFullWhenWarm() {
+        Allocation warm = new Allocation(situation, CapacityLimits.whenWarm(situation), base);
+        warm.move(waiting);
+        return warm.fillsOrigin();
+    }
+}
