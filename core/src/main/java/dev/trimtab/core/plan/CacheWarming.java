@@ -16,9 +16,12 @@ import java.util.function.Predicate;
  * @param waiting the users who cannot move
  */
 record CacheWarming(Situation situation, CapacityLimits limits, Plan base, List<Allocation.Users> waiting) {
-    /** Users of a dead edge ignore the headroom, too: the expected load contains misses that the edge no longer sends. */
+    /**
+     * Moves one percent of each region to a cold cache that its waiting users need; empty if there is none. For users of a dead edge,
+     * the origin's limit does not count: the expected load contains misses that the edge no longer sends.
+     */
     Optional<Proposal> propose(Why why, BiConsumer<RegionId, String> notes) {
-        Predicate<Target> needed = neededLater();
+        Predicate<Target> needed = why == Why.FAILOVER || why == Why.OPERATOR ? neededLater() : usefulWhenWarm();
         Plan plan = base;
         for (Allocation.Users users : waiting) {
             RegionId region = users.region();
@@ -44,12 +47,20 @@ record CacheWarming(Situation situation, CapacityLimits limits, Plan base, List<
         return Proposal.of(situation, why, base, plan, false);
     }
 
-    /** The edges that waiting users will need: for their capacity, or because the others load the origin too much even when warm. */
+    /** The edges that users who must leave will need: for their capacity, or because the others load the origin too much even when warm. */
     private Predicate<Target> neededLater() {
         Allocation direct = new Allocation(situation, limits, base).with(CapacityLimits.Use.DIRECT);
         direct.move(waiting);
         return to -> direct.shares(to.region()).of(to.cdn()) > to.shareIn(base)
-                || (to.healthy() && cachesBetterThanOneInUse(to) && originFullWhenWarm());
+                || (to.healthy()
+                        && cachesBetterThanOneInUse(to)
+                        && movedWhenWarm().fillsOrigin());
+    }
+
+    /** For users who may also stay: the edges to which more than the first percent can move once all caches are warm. */
+    private Predicate<Target> usefulWhenWarm() {
+        Allocation warm = movedWhenWarm();
+        return to -> warm.shares(to.region()).of(to.cdn()) > to.shareIn(base) + CapacityLimits.TRICKLE_BP;
     }
 
     private boolean cachesBetterThanOneInUse(Target edge) {
@@ -58,9 +69,9 @@ record CacheWarming(Situation situation, CapacityLimits limits, Plan base, List<
                 .anyMatch(other -> other.heldBp() > 0 && !other.leaving() && edge.cachesBetterThan(other));
     }
 
-    private boolean originFullWhenWarm() {
+    private Allocation movedWhenWarm() {
         Allocation warm = new Allocation(situation, CapacityLimits.whenWarm(situation), base);
         warm.move(waiting);
-        return warm.fillsOrigin();
+        return warm;
     }
 }

@@ -365,6 +365,7 @@ public final class CapacityLimits {
 
     /** Whether the load under a limit changes without any move: with the measured demand, or with the hit ratios of caches. */
     boolean drifts(Limit limit) {
+        // Only cache misses make the users of several CDNs load one of them.
         return demandMoves || limit.cost().values().stream().anyMatch(byCdn -> byCdn.size() > 1);
     }
 

@@ -441,22 +441,19 @@ final class GoalMoves {
     }
 
     /**
-     * The users whom a target takes although signals hold it: those on an origin or a standby while no target has failed, as after
-     * a drill that the same signals stopped. Without a value for its demand, it may have no room for them. They go to reported errors only
-     * if that halves theirs, or from an origin that does not serve them for lack of room.
+     * The users whom a target takes although signals hold it: those on an origin or a standby while no target has failed. Without a
+     * value for its demand, it may have no room for them. They go to reported errors only if that halves theirs, or if a drain or pin
+     * has just left them on an origin: their load there may cause these errors, as in a drill that the same signal stopped.
      */
     private int strandedBp(Target to) {
         if (SignalGate.limitUnknown(to)
                 || situation.probed(to.region()).anyMatch(other -> other.weight() > 0 && !other.in())) {
             return 0;
         }
-        boolean afterPin =
-                situation.changed().filter(last -> last.move() == Move.OPERATOR).isPresent();
-        boolean hadRoom = afterPin || limits.of(to).isEmpty();
         return situation
                 .targets(to.region())
                 .filter(from -> from.standsIn()
-                        && ((!from.edge() && hadRoom)
+                        && ((!from.edge() && situation.interventionEnded())
                                 || SignalGate.holdsMove(from, to).isEmpty()))
                 .mapToInt(from -> from.heldBp() - from.warmBp())
                 .sum();
@@ -588,7 +585,17 @@ final class GoalMoves {
         // A returning target has no users if its first step was withdrawn.
         boolean first = (to.state() instanceof TargetState.Out && to.heldBp() < failback.firstStepBp())
                 || (to.returning() && to.heldBp() == 0);
-        return Math.min(fullBp(to), first ? failback.firstStepBp() : to.heldBp() + failback.stepMaxBp());
+        int next = Math.min(fullBp(to), first ? failback.firstStepBp() : to.heldBp() + failback.stepMaxBp());
+        // A slow CDN takes only the users of origins. Those of a healthy CDN would leave it again.
+        return to.healthy() ? next : Math.min(next, to.heldBp() + onOriginsBp(to.region()));
+    }
+
+    private int onOriginsBp(RegionId region) {
+        return situation
+                .probed(region)
+                .filter(from -> !from.edge() && from.standsIn())
+                .mapToInt(Target::heldBp)
+                .sum();
     }
 
     /**

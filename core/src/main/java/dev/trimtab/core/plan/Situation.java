@@ -107,6 +107,12 @@ public record Situation(
                 .isPresent();
     }
 
+    /** Whether the published plan follows a drain or pin, and none is in force any more. */
+    boolean interventionEnded() {
+        return changed.filter(last -> last.move() == Move.OPERATOR).isPresent()
+                && !interventions.changeSharesOf(name.name());
+    }
+
     /** Whether users are still following the last automatic change; for one pause between steps at most. */
     boolean usersStillMoving() {
         return changed.filter(last -> last.move() != Move.OPERATOR

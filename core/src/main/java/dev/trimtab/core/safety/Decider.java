@@ -150,15 +150,18 @@ public final class Decider {
         Optional<Outcome> moves =
                 decide(Why.OPERATOR).filter(next -> !next.decision().holds());
         Optional<Planner.Proposal> allowed = moves.flatMap(Outcome::moves);
-        return planner.propose(Why.OPERATOR, Planner.Refused.NOTHING)
-                .filter(asked -> own.stream().anyMatch(one -> fallsShort(one, asked, allowed)))
-                .map(asked -> judged(asked, input.examine(asked), ""))
-                .filter(asked -> asked.decision().holds())
-                .or(() -> moves.filter(any -> own.stream().anyMatch(this::asksForOtherShares)))
-                .or(() -> Optional.of(firstWriteOrWait())
-                        .filter(next -> next.decision().refusal().isEmpty()))
-                .orElseGet(this::unchanged)
-                .decision();
+        Optional<Planner.Proposal> asked = planner.propose(Why.OPERATOR, Planner.Refused.NOTHING);
+        if (asked.isPresent() && own.stream().anyMatch(one -> fallsShort(one, asked.get(), allowed))) {
+            Decision whole = judged(asked.get(), input.examine(asked.get()), "").decision();
+            if (whole.holds()) {
+                return whole;
+            }
+        }
+        if (moves.isPresent() && own.stream().anyMatch(this::asksForOtherShares)) {
+            return moves.get().decision();
+        }
+        Decision next = firstWriteOrWait().decision();
+        return next.refusal().isEmpty() ? next : unchanged().decision();
     }
 
     /**

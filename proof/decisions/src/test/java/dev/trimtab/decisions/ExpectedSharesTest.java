@@ -2723,6 +2723,38 @@ class ExpectedSharesTest {
                 """)).isEqualTo(Map.of("a", 5000, "b", 5000));
     }
 
+    @Test
+    void a_cache_that_would_load_the_origin_too_much_even_when_warm_gets_no_overload() {
+        assertThat(lastShares("""
+                edge a weight=100 capacity=80% warm=90% cold=0%
+                edge s warm=50% cold=0%
+                origin o capacity=11%
+                0m demand 70%
+                3m demand 100%
+                end 8m
+                """)).containsOnlyKeys("a");
+    }
+
+    @Test
+    void a_return_to_a_slow_cdn_takes_no_users_of_a_healthy_one() {
+        var answers = Judge.run(CaseText.read("""
+                settings fast
+                region default 100%
+                edge a weight=70
+                edge b weight=30 capacity=58%
+                origin o
+                2m fail a 100% *
+                5m fail a 0% *
+                5m slow a 400% *
+                5m slow o 400% *
+                end 15m
+                """)).shares();
+
+        assertThat(answers.subList(1, answers.size()))
+                .allSatisfy(answer -> assertThat(answer.bp()).containsEntry("b", 5_800));
+        assertThat(answers.getLast().bp()).containsOnlyKeys("a", "b");
+    }
+
     private static Map<String, Integer> lastSharesIn(String region, String text) {
         return Judge.run(CaseText.read("region default 50%\n" + text)).shares().stream()
                 .filter(answer -> answer.region().equals(region))
