@@ -587,7 +587,7 @@ final class GoalMoves {
                 || (to.returning() && to.heldBp() == 0);
         int next = Math.min(fullBp(to), first ? failback.firstStepBp() : to.heldBp() + failback.stepMaxBp());
         // A slow CDN takes only the users of origins. Those of a healthy CDN would leave it again.
-        return to.healthy() ? next : Math.min(next, to.heldBp() + onOriginsBp(to.region()));
+        return to.verdict().slowOnly() ? Math.min(next, to.heldBp() + onOriginsBp(to.region())) : next;
     }
 
     private int onOriginsBp(RegionId region) {
