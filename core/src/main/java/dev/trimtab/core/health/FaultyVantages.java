@@ -124,7 +124,8 @@ final class FaultyVantages {
                 neighboursPassAll &= neighbour && compared.allPass();
             }
         }
-        Map<Network, Boolean> byNetwork = inRegion.size() >= NETWORKS_MIN ? inRegion : anywhere;
+        boolean regionDecides = inRegion.size() >= NETWORKS_MIN || pageFailsInRegion(vantageState, inRegion);
+        Map<Network, Boolean> byNetwork = regionDecides ? inRegion : anywhere;
         if (byNetwork.isEmpty()) {
             // No vantage is left to compare with: a muted one stays muted until one of its targets passes.
             return vantageState.mute().map(VantageMute::reason);
@@ -137,6 +138,16 @@ final class FaultyVantages {
         return enough && against.size() * 2 > byNetwork.size()
                 ? Optional.of(reason(vantageState, failing, against))
                 : Optional.empty();
+    }
+
+    /**
+     * Whether some requests pass from this vantage, and the only other network of its region does not contradict it. A page may fail in
+     * one region alone, so other regions prove nothing then.
+     */
+    private static boolean pageFailsInRegion(VantageState vantageState, Map<Network, Boolean> contradicts) {
+        return contradicts.containsValue(false)
+                && !contradicts.containsKey(vantageState.vantage().network())
+                && vantageState.anyRequestPasses();
     }
 
     private static boolean inSameRegion(VantageSpec one, VantageSpec other) {

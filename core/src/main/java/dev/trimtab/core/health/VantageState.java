@@ -299,6 +299,14 @@ final class VantageState {
         return known > 0 && passing * 2 < known;
     }
 
+    /** Whether any check on the users' path passes. */
+    boolean anyRequestPasses() {
+        return IntStream.range(0, layout.size())
+                .anyMatch(position -> layout.target(position) != ReportLayout.NO_TARGET
+                        && layout.kind(position).userPath()
+                        && checkState(position).status() == PASSING);
+    }
+
     /** For each failing target, the position of its worst check. */
     int[] failing() {
         Set<Integer> found = new HashSet<>();
