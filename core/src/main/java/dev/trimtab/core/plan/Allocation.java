@@ -146,14 +146,49 @@ final class Allocation {
     List<Users> move(List<Users> all) {
         full.clear();
         List<Flow> flows = all.stream().map(Flow::new).toList();
-        while (flows.stream().anyMatch(flow -> flow.groups.hasNext())) {
-            flows.forEach(Flow::nextGroup);
-            fill(flows);
+        Map<Turn, List<Flow>> turns = flows.stream()
+                .collect(Collectors.groupingBy(flow -> turn(flow.users, all), TreeMap::new, Collectors.toList()));
+        for (List<Flow> turn : turns.values()) {
+            while (turn.stream().anyMatch(flow -> flow.groups.hasNext())) {
+                turn.forEach(Flow::nextGroup);
+                fill(turn);
+            }
         }
         return flows.stream()
                 .filter(flow -> flow.leftBp > 0)
                 .map(flow -> flow.users.left(flow.leftBp))
                 .toList();
+    }
+
+    /** The order in which users get room, if they leave different CDNs. */
+    private enum Turn {
+        /** Their cache misses count for the origin already, so they need the least of its room. */
+        DEAD_WITH_COLD_CACHE,
+        OTHERS,
+        /** Their CDN has failed, but still answers some requests, while others get no page at all. */
+        BETTER_OFF
+    }
+
+    private Turn turn(Users users, List<Users> all) {
+        Optional<Target> failed = source(users).filter(Target::unhealthy);
+        if (failed.isEmpty()
+                || all.stream()
+                        .filter(others -> !others.from().equals(users.from()))
+                        .noneMatch(others ->
+                                source(others).filter(Target::servesNothing).isPresent())) {
+            return Turn.OTHERS;
+        }
+        if (!failed.get().servesNothing()) {
+            return Turn.BETTER_OFF;
+        }
+        return failed.get().warmsUp() && !limits.ofOrigins().isEmpty() ? Turn.DEAD_WITH_COLD_CACHE : Turn.OTHERS;
+    }
+
+    /** The target that users leave; empty if they have none, or it was removed. */
+    private Optional<Target> source(Users users) {
+        return users.from()
+                .filter(cdn -> situation.name().target(cdn).isPresent())
+                .map(cdn -> situation.target(users.region(), cdn));
     }
 
     /**

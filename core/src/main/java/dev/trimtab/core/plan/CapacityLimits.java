@@ -365,7 +365,8 @@ public final class CapacityLimits {
 
     /** Whether the load under a limit changes without any move: with the measured demand, or with the hit ratios of caches. */
     boolean drifts(Limit limit) {
-        // Only cache misses make the users of several CDNs load one of them.
+        // Cache misses make several CDNs count for one limit. So does a rule on several origins, which only costs a
+        // wait.
         return demandMoves || limit.cost().values().stream().anyMatch(byCdn -> byCdn.size() > 1);
     }
 

@@ -282,7 +282,7 @@ final class Departures {
 
     /**
      * Until when users wait on a failing edge, because the other edges failed recently too: users may not go back to
-     * it yet, or the fault is younger than one TTL and the other edge has been healthy for less than five minutes. A
+     * it yet, or the fault is younger than one TTL and the other edge's outage ended less than five minutes ago. A
      * short fault would be over before users follow a DNS change. Empty when users need not wait, or no other edge
      * works.
      */
@@ -292,7 +292,8 @@ final class Departures {
                 .filter(other -> other.edge() && other.usable() && !other.drained())
                 .map(other -> {
                     Instant from = mayReturnFrom(other);
-                    return worksAgain(other) || from.isAfter(lasts) ? from : lasts;
+                    boolean steady = worksAgain(other) || other.returns().outageLongOver();
+                    return steady || from.isAfter(lasts) ? from : lasts;
                 })
                 .min(Instant::compareTo)
                 .filter(until -> !situation.reached(until));
@@ -404,12 +405,10 @@ final class Departures {
         }
         boolean approved =
                 recovered == Recovered.IF_APPROVED || situation.failback().mode() != FailbackSpec.Mode.MANUAL;
-        // Only drains ask for RESTED, and room for a drain is not worth errors.
-        Predicate<Target> fewErrors =
-                to -> recovered != Recovered.RESTED && to.returns().takesOverloadDespiteErrors();
+        double errors = errorsWorthRoom(recovered);
         Predicate<Target> works = to -> to.healthy()
                 || (to.in() && to.edge() && to.returns().withoutErrors())
-                || fewErrors.test(to)
+                || to.returns().takesUsersDespite(errors)
                 || (to.returns().slowEdge()
                         && (recovered == Recovered.ANY
                                 || (!TargetComparison.hasErrors(to.verdict())
@@ -431,6 +430,18 @@ final class Departures {
                 to -> to.healthy()
                         && (to.in() || to.returning())
                         && SignalGate.errors(to).isEmpty());
+    }
+
+    /** The failure ratio that users of a full target may get, so that it has room. Only drains ask for RESTED. */
+    private double errorsWorthRoom(Recovered recovered) {
+        return switch (recovered) {
+            case RESTED -> 0;
+            case ALLOWED, IF_APPROVED -> TargetComparison.FEW;
+            case ANY ->
+                situation.allTargets().stream().anyMatch(from -> from.heldBp() > 0 && from.servesNothing())
+                        ? TargetComparison.SOME
+                        : TargetComparison.FEW;
+        };
     }
 
     /** Whether users of the failing targets could go there directly. They must not reach it through a full target without proof. */

@@ -78,6 +78,31 @@ final class GoalMoves {
                         .isEmpty();
     }
 
+    /**
+     * Limits for the steps away from ending CDNs. Where an edge can take all of these users, the others get no more than their goal:
+     * a rebalancing would move them again.
+     */
+    CapacityLimits upToGoal(CapacityLimits room, List<Allocation.Users> leaving) {
+        CapacityLimits all = room;
+        for (Allocation.Users users : leaving) {
+            Target from = situation.target(users.region(), users.from().orElseThrow());
+            if (!from.ending() || !from.healthy() || situation.oneAnswer()) {
+                return room;
+            }
+            List<Target> first = users.to().stream()
+                    .limit(1)
+                    .flatMap(List::stream)
+                    .map(cdn -> situation.target(users.region(), cdn))
+                    .toList();
+            for (Target to : first) {
+                if (!limits.of(to).isEmpty() && first.stream().anyMatch(GoalMoves::takesAnyShare)) {
+                    all = all.and(to, "goal", to.shareIn(goal().plan()));
+                }
+            }
+        }
+        return all;
+    }
+
     // ---- weights and limits
 
     Optional<Proposal> rebalanced(Refused refused) {
@@ -163,7 +188,7 @@ final class GoalMoves {
         if (situation.oneAnswer() || limits.allow(best) || same.moved(best) >= CHANGE_MIN_BP) {
             return Optional.empty();
         }
-        List<Allocation.Users> waiting = overflow(withFullTargets(refused, same), same, Recovered.ALLOWED, 0);
+        List<Allocation.Users> waiting = overflow(refused.withFull(limits.exceeded(same)), same, Recovered.ALLOWED, 0);
         return new CacheWarming(situation, limits.and(refused.shortening()), same, waiting)
                 .propose(Why.REBALANCE, notes);
     }
@@ -303,7 +328,7 @@ final class GoalMoves {
     /** Targets above their limits give up as many users as they must, as far as others have room for them. */
     private Plan withoutOverload(Refused refused, Plan plan, Recovered recovered) {
         List<CapacityLimits.Limit> exceeded = limits.exceeded(plan);
-        Refused full = withFullTargets(refused, plan);
+        Refused full = refused.withFull(exceeded);
         Plan best = plan;
         int bestPercent = 0;
         // Where one region has no room, the others give up more. The least percentage that does it: by tens, then
@@ -324,14 +349,6 @@ final class GoalMoves {
             }
         }
         return best;
-    }
-
-    private Refused withFullTargets(Refused refused, Plan plan) {
-        Refused all = refused;
-        for (CapacityLimits.Limit limit : limits.exceeded(plan)) {
-            all = all.with(limit);
-        }
-        return all;
     }
 
     /** The plan after the {@link #overflow} has left. Freeing a reserve is not worth another one's reserve. */
@@ -391,11 +408,11 @@ final class GoalMoves {
         return before.equals(after)
                 || (before.movedTo(after) < least
                         && before.bp().keySet().equals(after.bp().keySet())
-                        && !lasting(region, after));
+                        && !finalShares(region, after));
     }
 
     /** Whether these are the configured shares, or what they become without a CDN whose contract ends. */
-    private boolean lasting(RegionId region, Shares shares) {
+    private boolean finalShares(RegionId region, Shares shares) {
         return situation.targets(region).anyMatch(Target::ending)
                 ? situation.targetStates().allIn()
                         && !goal().limited()
@@ -511,7 +528,7 @@ final class GoalMoves {
         }
         String asks = begins && failback.mode() == FailbackSpec.Mode.MANUAL ? ASKS_FIRST : "";
         note(
-                growing,
+                growing.stream().filter(to -> to.shareIn(plan) > to.heldBp()).toList(),
                 to -> to + " returns in steps, this step to " + Shares.percent(to.shareIn(plan)) + " of "
                         + Shares.percent(fullBp(to)) + asks);
         return Proposal.of(situation, Why.RETURN, base, plan, begins);
@@ -587,15 +604,7 @@ final class GoalMoves {
                 || (to.returning() && to.heldBp() == 0);
         int next = Math.min(fullBp(to), first ? failback.firstStepBp() : to.heldBp() + failback.stepMaxBp());
         // A slow CDN takes only the users of origins. Those of a healthy CDN would leave it again.
-        return to.verdict().slowOnly() ? Math.min(next, to.heldBp() + onOriginsBp(to.region())) : next;
-    }
-
-    private int onOriginsBp(RegionId region) {
-        return situation
-                .probed(region)
-                .filter(from -> !from.edge() && from.standsIn())
-                .mapToInt(Target::heldBp)
-                .sum();
+        return to.verdict().slowOnly() ? Math.min(next, to.heldBp() + situation.onOriginsBp(to.region())) : next;
     }
 
     /**
@@ -619,7 +628,7 @@ final class GoalMoves {
     }
 
     /** Whether a step loads a limit that keeps users on a failing target or a sorry page, without letting clearly more of them leave. */
-    private boolean takesAwaitedRoom(Plan base, Plan step) {
+    boolean takesAwaitedRoom(Plan base, Plan step) {
         Situation before = situation.after(base);
         Allocation failover = new Allocation(before, limits, base);
         int waiting = Allocation.sum(failover.move(leaving(before, Departures::failovers)));
@@ -645,7 +654,7 @@ final class GoalMoves {
     /** The returns without more users for a full target: they may free the room that it needs. */
     private Optional<Proposal> withoutFull(
             Refused refused, Predicate<Target> which, CapacityLimits.Limit full, List<Target> waiting) {
-        Refused rest = refused.with(full);
+        Refused rest = refused.withFull(List.of(full));
         Optional<Proposal> others = rest.equals(refused) ? Optional.empty() : returned(rest, which);
         Plan after = others.map(Proposal::plan).orElse(situation.published());
         note(

@@ -83,13 +83,12 @@ public final class Planner {
             return new Refused(regions, targets, rules);
         }
 
-        /** Also refuses a full target, in the regions that share this limit. */
-        Refused with(CapacityLimits.Limit full) {
-            Refused more = this;
-            for (RegionId region : full.regions()) {
-                more = more.with(region, List.of(full.cdn()));
-            }
-            return more;
+        /** Also refuses full targets, in the regions that share these limits. */
+        Refused withFull(List<CapacityLimits.Limit> limits) {
+            Set<TargetStates.Key> more = new HashSet<>(targets);
+            limits.forEach(full ->
+                    full.regions().forEach(region -> more.add(new TargetStates.Key(region, full.cdn()))));
+            return new Refused(regions, Set.copyOf(more), shortening);
         }
     }
 
@@ -238,7 +237,7 @@ public final class Planner {
             case FIRST -> first(refused);
             case FAILOVER -> leave(why, refused, Departures::failovers);
             case OPERATOR -> operators(refused);
-            case RELIEF -> leave(why, refused, Departures::reliefs);
+            case RELIEF -> leave(why, refused, Departures::reliefs).filter(this::leavesRoomForFailovers);
             case REBALANCE ->
                 towardsGoal
                         .rebalanced(refused)
@@ -343,7 +342,9 @@ public final class Planner {
             return Optional.empty();
         }
         Plan base = removed.emptied(refused);
-        CapacityLimits room = (why == Why.RELIEF ? Departures.withStepsInHoldDown(situation, limits) : limits)
+        CapacityLimits room = (why == Why.RELIEF
+                        ? towardsGoal.upToGoal(Departures.withStepsInHoldDown(situation, limits), leaving)
+                        : limits)
                 .and(refused.shortening());
         Allocation allocation = new Allocation(situation, room, base).with(use(why, leaving));
         // A drain moves users of other regions only where automation may.
@@ -408,6 +409,17 @@ public final class Planner {
         return Proposal.of(situation, why, base, plan, false).map(moves -> moves.withEarly(early));
     }
 
+    private boolean leavesRoomForFailovers(Proposal relief) {
+        boolean waits = towardsGoal.takesAwaitedRoom(relief.base().orElseThrow(), relief.plan());
+        if (waits) {
+            notes.clear();
+            relief.regions()
+                    .forEach(region -> note(
+                            region, "a partial move waits until users have left a failing target or a sorry page"));
+        }
+        return !waits;
+    }
+
     /**
      * Only errors and the last day of a contract are reasons to fill a reserve: other users would have to free it. While another
      * edge is full, only many errors are.
@@ -433,11 +445,15 @@ public final class Planner {
                                 && !TargetComparison.large(from.verdict(), other.verdict()));
     }
 
+    /** For the other reasons, {@link PlanReasons} says why users leave. */
     private void noteRelief(Why why, List<Allocation.Users> leaving, Plan plan) {
+        if (why != Why.RELIEF) {
+            return;
+        }
         for (Allocation.Users users : leaving) {
             Target from = situation.target(users.region(), users.from().orElseThrow());
             int lost = from.heldBp() - from.shareIn(plan);
-            if (why == Why.RELIEF && lost >= Math.min(MOVE_MIN_BP, from.heldBp())) {
+            if (lost >= Math.min(MOVE_MIN_BP, from.heldBp())) {
                 String reason =
                         from.ending() ? from.endOfContract() : from.verdict().reason();
                 note(from.region(), from + " gives up " + Shares.percent(lost) + ": " + reason);

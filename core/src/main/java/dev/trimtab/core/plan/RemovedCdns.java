@@ -165,7 +165,7 @@ record RemovedCdns(Situation situation, CapacityLimits limits, BiConsumer<Region
 
     private boolean lastThatWork(Plan without) {
         Predicate<Target> mayWork =
-                to -> !to.sorryPage() && !to.verdict().state().fails() && !to.mayStillFail();
+                to -> !to.sorryPage() && !to.verdict().state().fails() && !to.mayStillFail() && !onlyLessBad(to);
         List<RegionId> regions = situation.regions().stream()
                 .filter(region -> !in(region).isEmpty())
                 .filter(region -> new Departures(situation, region, Refused.NOTHING)
@@ -175,6 +175,12 @@ record RemovedCdns(Situation situation, CapacityLimits limits, BiConsumer<Region
                 .toList();
         regions.forEach(region -> noteWait(region, "until another target works"));
         return !regions.isEmpty();
+    }
+
+    /** Whether a target has errors during another one's outage. It may count as usable only because that one fails more pages. */
+    private boolean onlyLessBad(Target to) {
+        return to.failsPartly()
+                && situation.probed(to.region()).anyMatch(other -> other.unhealthy() && other.heldBp() > 0);
     }
 
     private boolean lackCapacity(Plan without) {

@@ -262,13 +262,21 @@ final class ReturnConditions {
                 || ((longUsable || workedLately()) && TargetComparison.likelyGain(from.verdict(), verdict));
     }
 
-    /** Whether a CDN that users left has been healthy for five minutes, or usable for as long and is only slow now. */
+    /** Whether a CDN that users left has been healthy for five minutes, or usable for as long and is only slow or has few errors now. */
     boolean workedLately() {
         Optional<Instant> clean =
                 target.state() instanceof TargetState.Away left ? left.cleanSince() : Optional.empty();
-        return clean.or(() -> Optional.of(target.verdict().sameUseSince()).filter(any -> onlySlow()))
-                .filter(since -> situation.reached(since.plus(WORSE_AFTER)))
-                .isPresent();
+        boolean fewErrors = target.state() instanceof TargetState.Out
+                && TargetComparison.failsLessThan(TargetComparison.FEW, target.verdict());
+        return (fewErrors && outageLongOver())
+                || clean.map(since -> situation.reached(since.plus(WORSE_AFTER)))
+                        .orElseGet(() -> onlySlow() && outageLongOver());
+    }
+
+    /** Whether it has been usable for five minutes, with or without errors. */
+    boolean outageLongOver() {
+        return target.usable()
+                && situation.reached(target.verdict().sameUseSince().plus(WORSE_AFTER));
     }
 
     /** Whether the CDN is slow, but no more requests fail than normal. */
@@ -289,15 +297,15 @@ final class ReturnConditions {
         return target.state() instanceof TargetState.Eased && slowEdge();
     }
 
-    /** Whether an edge with users has errors, but so few that it serves them better than an overloaded one. With one answer, all would get them. */
-    boolean takesOverloadDespiteErrors() {
+    /** Whether an edge with users has errors, but fewer than this, and may take those of a full one. With one answer, all would get them. */
+    boolean takesUsersDespite(double errors) {
         boolean inUse =
                 target.edge() && !target.ending() && (target.in() || target.state() instanceof TargetState.Eased);
         return inUse
                 && !situation.oneAnswer()
                 && target.failsPartly()
-                && TargetComparison.hasFewErrors(target.verdict())
-                && SignalGate.errorRatio(target) < TargetComparison.FEW;
+                && TargetComparison.failsLessThan(errors, target.verdict())
+                && SignalGate.errorRatio(target) < errors;
     }
 
     /** Whether it is an edge that is slow, has no errors, and whose contract continues. */

@@ -445,6 +445,14 @@ public record Situation(
 
     /** Whether an origin serves users of other targets. */
     boolean originStandsIn(RegionId region) {
-        return probed(region).anyMatch(target -> !target.edge() && target.standsIn());
+        return onOriginsBp(region) > 0;
+    }
+
+    /** The users of other targets whom origins serve. */
+    int onOriginsBp(RegionId region) {
+        return probed(region)
+                .filter(target -> !target.edge() && target.standsIn())
+                .mapToInt(Target::heldBp)
+                .sum();
     }
 }

@@ -134,6 +134,11 @@ record Target(Situation situation, RegionId region, CdnId cdn) {
         return edge() && unhealthy();
     }
 
+    /** Whether it is a sorry page, or is down and nearly all of its last probes failed. */
+    boolean servesNothing() {
+        return sorryPage() || (unhealthy() && verdict().evidence().last().nearlyAllFailed());
+    }
+
     boolean usable() {
         return verdict().state().usable();
     }

@@ -30,6 +30,9 @@ public final class TargetComparison {
     /** Below this failure ratio, a CDN takes users who have no room elsewhere. */
     static final double FEW = 0.10;
 
+    /** Below this failure ratio, a CDN takes users to make room for others who get no page at all. */
+    static final double SOME = 0.25;
+
     /** Latency above this multiple of the baseline is DEGRADED, and stops a return. */
     static final double LATENCY_LIMIT = 1.5;
 
@@ -57,7 +60,7 @@ public final class TargetComparison {
     /** One-sided 99.9 %, for the shorter window: a large fault need not wait for 30 minutes. */
     private static final double GAIN_999 = 3.09;
 
-    /** One-sided 95 %, for the shorter window, when the same move is proven in another region. */
+    /** One-sided 95 %, for the shorter window, when other probes prove a gain already. */
     private static final double GAIN_95 = 1.645;
 
     /**
@@ -217,13 +220,13 @@ public final class TargetComparison {
                         > other.evidence().present().ratio();
     }
 
-    /** Whether few probes failed in every period. A large fault that has just begun shows only in the short ones. */
-    static boolean hasFewErrors(Verdict target) {
+    /** Whether fewer probes failed in every period. A large fault that has just begun shows only in the short ones. */
+    static boolean failsLessThan(double ratio, Verdict target) {
         Evidence evidence = target.evidence();
         return target.state().usable()
                 && !errorsBegin(evidence)
                 && Stream.of(evidence.present(), evidence.fresh(), evidence.trimmed())
-                        .allMatch(probes -> probes.probes() >= LOOKS_MIN && probes.ratio() < FEW);
+                        .allMatch(probes -> probes.probes() >= LOOKS_MIN && probes.ratio() < ratio);
     }
 
     /** Whether a target fails more often than normal, if only in one network. */
@@ -284,11 +287,20 @@ public final class TargetComparison {
                 && left.typicalMillis() - taken.typicalMillis() >= LATENCY_SAVED_MILLIS;
     }
 
-    /** Whether so many requests fail that more than half of the users should leave. A fault of {@code to} that is over does not count. */
+    /**
+     * Whether so many requests fail that more than half of the users should leave. A fault of {@code to} that is over does not count.
+     * A new fault shows in the newest probes first: the half hour also contains those before it.
+     */
     static boolean large(Verdict from, Verdict to) {
         Evidence taken = to.evidence();
         Predicate<ProbeCounts> farBetter = probes -> lowerBound(from.evidence().trimmed(), probes, GAIN_80) >= LARGE;
-        return farBetter.test(taken.halfHour()) || (farBetter.test(taken.trimmed()) && farBetter.test(taken.window()));
+        return farBetter.test(taken.halfHour())
+                || (farBetter.test(taken.trimmed()) && farBetter.test(taken.window()))
+                || newlyLarge(from.evidence(), taken);
+    }
+
+    private static boolean newlyLarge(Evidence left, Evidence taken) {
+        return lowerBound(left.freshTrimmed(), taken.window(), GAIN_95) >= LARGE;
     }
 
     /** Whether the newest probes make a gain likely. Enough to join a region where the gain is proven. */

@@ -164,10 +164,7 @@ public final class Decider {
         return next.refusal().isEmpty() ? next : unchanged().decision();
     }
 
-    /**
-     * Whether, in any region, the allowed moves leave out users whom a drain or pin asks to move. An operator who is told that a drain
-     * is accepted may switch the CDN off.
-     */
+    /** Whether a rule stops part of a drain or pin in any region. An operator whose drain is accepted may switch the CDN off. */
     private boolean fallsShort(Intervention one, Planner.Proposal asked, Optional<Planner.Proposal> allowed) {
         Plan next = allowed.map(Planner.Proposal::plan).or(asked::base).orElseThrow();
         return asked.regions().stream()

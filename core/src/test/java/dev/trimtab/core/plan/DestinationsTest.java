@@ -15,6 +15,7 @@ import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.name.Shares;
 import java.time.Duration;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -62,6 +63,25 @@ class DestinationsTest {
         bench.after(MOMENT);
         assertThat(bench.share(B)).isEqualTo(3_000);
         assertThat(bench.share(C)).isEqualTo(7_000);
+    }
+
+    @Test
+    void the_steps_away_from_an_ending_cdn_give_a_limited_one_no_more_than_its_goal() {
+        PlanBench two = new PlanBench(Map.of(EU, 5_000, AF, 5_000));
+        two.edge(C, 30);
+        two.says(C, State.HEALTHY, 0);
+        two.cdn(Specs.edge(B).maxShareBp(3_000));
+        two.round();
+        two.says(AF, B, State.UNHEALTHY, 1);
+        two.after(MOMENT);
+        two.says(AF, B, State.HEALTHY, 0);
+        two.cdn(Specs.edge(A).endsOn(LocalDate.parse("2026-11-26")));
+
+        for (int minute = 0; minute < 20; minute++) {
+            two.after(Duration.ofMinutes(1));
+            assertThat(two.share(EU, B)).as("its room is needed for the return").isLessThanOrEqualTo(3_000);
+        }
+        assertThat(two.share(EU, A)).isLessThan(2_000);
     }
 
     @Test

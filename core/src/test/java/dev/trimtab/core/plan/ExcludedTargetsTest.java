@@ -84,6 +84,19 @@ class ExcludedTargetsTest {
         assertThat(bench.share(EU, A)).isEqualTo(before);
     }
 
+    @Test
+    void users_of_a_removed_cdn_wait_while_one_edge_is_down_and_the_other_has_errors() {
+        publishAndRemoveC();
+        bench.says(ORIGIN, State.UNHEALTHY, 1);
+        bench.says(A, State.UNHEALTHY, 0.6);
+        bench.says(B, State.DEGRADED, 0.5);
+
+        bench.after(MOMENT);
+
+        assertThat(bench.share(EU, C)).isEqualTo(5_000);
+        assertThat(bench.because).contains("c is no longer a target, but keeps its share until another target works");
+    }
+
     private void vetoOrigin() {
         bench.cdn(Specs.origin(ORIGIN)
                 .bypass(new CdnSpec.Bypass(

@@ -58,6 +58,14 @@ class PartialMovesTest {
     }
 
     @Test
+    void the_good_probes_before_a_large_fault_keep_no_users_there() {
+        bench.round();
+        bench.says(RegionId.DEFAULT, A, State.DEGRADED, new ProbeCounts(150, 45), new ProbeCounts(900, 90), 1);
+        bench.after(Duration.ofMinutes(11));
+        assertThat(bench.share(A)).isEqualTo(100);
+    }
+
+    @Test
     void users_stay_on_a_healthy_target_even_if_recent_probes_of_one_network_fail() {
         // Without failures no gain is calculated.
         bench.says(ORIGIN, State.UNKNOWN, 0);

@@ -134,8 +134,25 @@ final class PlanBench {
             ProbeCounts newest,
             ProbeCounts halfHour,
             double latencyFactor) {
+        says(region, cdn, state, newest, newest, halfHour, latencyFactor);
+    }
+
+    /** A DEGRADED verdict whose errors have not just begun: few of them are in the last probes. */
+    void keepsFailing(RegionId region, CdnId cdn, double fails) {
+        ProbeCounts counts = new ProbeCounts(1_000, (int) (1_000 * fails));
+        says(region, cdn, Verdict.State.DEGRADED, new ProbeCounts(100, (int) (100 * fails)), counts, counts, 1);
+    }
+
+    private void says(
+            RegionId region,
+            CdnId cdn,
+            Verdict.State state,
+            ProbeCounts last,
+            ProbeCounts newest,
+            ProbeCounts halfHour,
+            double latencyFactor) {
         Evidence evidence = new Evidence(
-                newest, newest, newest, newest, halfHour, halfHour, Evidence.BASELINE_START, latencyFactor, (int)
+                last, newest, newest, newest, halfHour, halfHour, Evidence.BASELINE_START, latencyFactor, (int)
                         (100 * latencyFactor));
         String fails = newest + " and " + halfHour + " failed";
         verdicts.computeIfAbsent(region, it -> new TreeMap<>())

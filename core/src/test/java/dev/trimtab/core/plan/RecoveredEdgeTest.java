@@ -39,6 +39,34 @@ class RecoveredEdgeTest {
     }
 
     @Test
+    void errors_after_an_outage_that_is_long_over_do_not_delay_a_failover() {
+        hasErrorsAfterItsOutage(0.12);
+        bench.says(B, State.UNHEALTHY, 1);
+
+        bench.after(MOMENT);
+
+        assertThat(bench.share(B)).isZero();
+    }
+
+    @Test
+    void five_minutes_after_its_outage_an_edge_with_few_errors_relieves_one_with_many() {
+        hasErrorsAfterItsOutage(0.05);
+        bench.says(B, State.DEGRADED, 0.25);
+
+        bench.after(MOMENT);
+
+        assertThat(bench.share(A)).isEqualTo(1_000);
+    }
+
+    private void hasErrorsAfterItsOutage(double errors) {
+        bench.round();
+        bench.says(A, State.UNHEALTHY, 1);
+        bench.after(MOMENT);
+        bench.keepsFailing(RegionId.DEFAULT, A, errors);
+        bench.after(Duration.ofMinutes(6));
+    }
+
+    @Test
     void long_after_its_return_an_edge_gets_more_than_its_configured_share_at_once() {
         withThirdEdge();
         failsAndRecovers(Duration.ofHours(2));
