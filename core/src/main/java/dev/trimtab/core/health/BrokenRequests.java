@@ -3,7 +3,6 @@ package dev.trimtab.core.health;
 import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.observe.CheckId;
 import dev.trimtab.core.spec.ProbeKind;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -46,29 +45,46 @@ final class BrokenRequests {
         if (broken.isEmpty()) {
             return evaluations;
         }
-        List<TargetEvaluation> rest = new ArrayList<>();
-        List<TargetEvaluation> sources = new ArrayList<>();
-        List<TargetEvaluation> destinations = new ArrayList<>();
-        for (TargetEvaluation whole : evaluations) {
-            TargetEvaluation part = evaluate.apply(
+        List<Candidate> all = evaluations.stream()
+                .map(whole -> Candidate.of(whole, broken, evaluate))
+                .toList();
+        Predicate<Candidate> helped =
+                from -> all.stream().anyMatch(to -> to.better() && helps(broken, from.whole, to.whole));
+        if (all.stream().noneMatch(from -> from.needsMove() && hasUsers.test(from.whole.cdn()) && helped.test(from))) {
+            return evaluations;
+        }
+        // Where a move would not help, all requests count. No other target can prove that it passes these.
+        return all.stream()
+                .map(one -> one.better() || (one.down() && helped.test(one)) ? one.rest : one.whole)
+                .toList();
+    }
+
+    /** One target with and without the broken requests. */
+    private record Candidate(TargetEvaluation whole, TargetEvaluation rest) {
+        static Candidate of(
+                TargetEvaluation whole,
+                Set<CheckId.Request> broken,
+                BiFunction<CdnId, List<CheckView>, TargetEvaluation> evaluate) {
+            TargetEvaluation rest = evaluate.apply(
                     whole.cdn(),
                     whole.checks().stream()
                             .filter(check -> !broken.contains(check.check().request()))
                             .toList());
-            part.degradeFor(broken);
-            boolean better = servesPages(part) && whole.evidence().last().ratio() <= FAILED_RATIO_MAX;
-            boolean down = part.state() == Verdict.State.UNHEALTHY;
-            rest.add(better || down ? part : whole);
-            if (better) {
-                destinations.add(whole);
-            }
-            if (((down && stillFails(part)) || !whole.probed()) && hasUsers.test(whole.cdn())) {
-                sources.add(whole);
-            }
+            rest.degradeFor(broken);
+            return new Candidate(whole, rest);
         }
-        boolean anyMove =
-                sources.stream().anyMatch(from -> destinations.stream().anyMatch(to -> helps(broken, from, to)));
-        return anyMove ? rest : evaluations;
+
+        boolean better() {
+            return servesPages(rest) && whole.evidence().last().ratio() <= FAILED_RATIO_MAX;
+        }
+
+        boolean down() {
+            return rest.state() == Verdict.State.UNHEALTHY;
+        }
+
+        boolean needsMove() {
+            return (down() && stillFails(rest)) || !whole.probed();
+        }
     }
 
     /**

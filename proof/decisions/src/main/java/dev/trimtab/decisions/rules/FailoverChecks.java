@@ -192,7 +192,7 @@ final class FailoverChecks implements Check {
     }
 
     /**
-     * Whether every edge is dead or fails more requests, and users go to this target all the same: it serves a page that fails at
+     * Whether every edge is dead, is full or fails more requests, and users go to this target all the same: it serves a page that fails at
      * theirs, theirs fails the same pages and is slow or full, theirs is drained or a sorry page, or theirs was removed and another
      * region needs a write.
      */
@@ -203,6 +203,7 @@ final class FailoverChecks implements Check {
         return now.all(Cdn.Kind.EDGE).stream()
                         .allMatch(edge -> now.dead(region, edge, 0)
                                 || recoveredUnseen(now, region, edge)
+                                || !now.room(region, edge, PORTION_BP, cdn)
                                 || now.failingOfAllPages(region, edge) > now.failingOfAllPages(region, cdn))
                 && now.losers(region).stream()
                         .allMatch(from -> now.configuration().cdn(from).isEmpty()
