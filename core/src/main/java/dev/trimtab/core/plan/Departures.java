@@ -269,7 +269,7 @@ final class Departures {
      */
     private Instant mayReturnFrom(Target target) {
         boolean left = target.edge()
-                && target.standing().afterFault()
+                && target.remembered().afterFault()
                 && target.weight() > 0
                 && targets().noneMatch(page -> page.sorryPage() && page.heldBp() > 0);
         if (!left || !(target.state() instanceof TargetState.Out out)) {
@@ -301,7 +301,7 @@ final class Departures {
 
     /** Whether it has not failed for five minutes if users left it after a fault. */
     private boolean worksAgain(Target target) {
-        return !target.standing().afterFault()
+        return !target.remembered().afterFault()
                 || !(target.state() instanceof TargetState.Out)
                 || target.returns().workedLately();
     }
@@ -465,7 +465,7 @@ final class Departures {
             if (!situation.oneAnswer()
                     && to.state() instanceof TargetState.Out out
                     && !situation.reached(to.verdict().sameUseSince().plus(out.holdDown()))
-                    && to.standing().afterFault()
+                    && to.remembered().afterFault()
                     && !to.returns().pastHoldDown()) {
                 int step = Math.max(situation.failback().stepMaxBp(), STEP_TIMES * to.heldBp());
                 all = all.and(to, "step during the hold-down", to.heldBp() + step);

@@ -212,7 +212,7 @@ final class GoalMoves {
     private int trustedBp(Target to) {
         if (situation.targetStates().allIn()
                 || situation.oneAnswer()
-                || !to.standing().relapses().justBack(failback, situation.now())) {
+                || !to.remembered().relapses().justBack(failback, situation.now())) {
             return Shares.WHOLE;
         }
         return Math.max(to.configuredBp(), to.heldBp() + (pauses() ? 0 : failback.stepMaxBp()));

@@ -81,19 +81,19 @@ public final class NextMove {
         add(last.at(), failback.stepEvery());
     }
 
-    private void addWaits(StateWithRelapses standing) {
-        add(standing.relapses().backAt(), failback.holdDownMax());
-        standing.slowness().ifPresent(slow -> add(slow.until(), Duration.ZERO));
-        standing.state().returnsAt().ifPresent(over -> {
+    private void addWaits(StateWithRelapses remembered) {
+        add(remembered.relapses().backAt(), failback.holdDownMax());
+        remembered.slowness().ifPresent(slow -> add(slow.until(), Duration.ZERO));
+        remembered.state().returnsAt().ifPresent(over -> {
             add(over, Duration.ZERO);
             // For so long, it waits for other regions.
             add(over, failback.stepEvery());
             add(over, failback.holdDown());
         });
-        if (standing.state() instanceof TargetState.Away left) {
+        if (remembered.state() instanceof TargetState.Away left) {
             left.cleanSince().ifPresent(since -> add(since, ReturnConditions.WORSE_AFTER));
         }
-        switch (standing.state()) {
+        switch (remembered.state()) {
             case TargetState.Out out -> add(out.since(), Departures.JUST_LEFT);
             case TargetState.Eased eased -> add(eased.steppedAt(), failback.stepEvery());
             case TargetState.Returning returning -> {

@@ -98,7 +98,7 @@ final class ReturnConditions {
      * another edge can take them.
      */
     private Optional<Network> stillDownIn() {
-        if (!target.standing().afterFault()
+        if (!target.remembered().afterFault()
                 || situation.reached(networkWaitEnds())
                 || (situation.originStandsIn(target.region()) && !anEdgeServesAll())) {
             return Optional.empty();
@@ -154,7 +154,7 @@ final class ReturnConditions {
      */
     boolean mayGainEarly() {
         return (target.state() instanceof TargetState.Out || target.returning())
-                && !target.standing().afterFault()
+                && !target.remembered().afterFault()
                 && !situation.frozen(Intervention.Freeze.Scope.RETURNS);
     }
 
@@ -245,11 +245,11 @@ final class ReturnConditions {
      */
     boolean mayRelieve(Target from) {
         Verdict verdict = target.verdict();
-        Duration holdDown = target.standing().relapses().holdDown(failback, situation.now());
+        Duration holdDown = target.remembered().relapses().holdDown(failback, situation.now());
         boolean justReduced = target.state() instanceof TargetState.Eased eased
                 && !(target.ending() && clean())
                 && !situation.reached(eased.steppedAt().plus(holdDown));
-        boolean workedBeforeGap = target.standing()
+        boolean workedBeforeGap = target.remembered()
                 .slowness()
                 .filter(slow -> slow.beforeGapIn(verdict))
                 .isPresent();
@@ -377,7 +377,7 @@ final class ReturnConditions {
                         target.verdict().evidence().latencyFactor(),
                         TargetComparison.LATENCY_LIMIT)
                 : stepDue() && !reliefUnderWay() ? "" : " and waits for the next step";
-        return (target.standing().afterFault() ? " has completed its hold-down" : " gets its users in steps")
+        return (target.remembered().afterFault() ? " has completed its hold-down" : " gets its users in steps")
                 + missing
                 + doubtText();
     }

@@ -194,7 +194,7 @@ public record Situation(
         TreeMap<TargetStates.Key, StateWithRelapses> states = new TreeMap<>();
         allTargets().stream()
                 .filter(back)
-                .forEach(target -> states.put(target.key(), target.standing().with(new TargetState.In())));
+                .forEach(target -> states.put(target.key(), target.remembered().with(new TargetState.In())));
         return copy(assumedHealthy(healthy), interventions, current, targetStates.with(states), gates, now);
     }
 
@@ -295,12 +295,12 @@ public record Situation(
         TreeMap<TargetStates.Key, StateWithRelapses> states = new TreeMap<>();
         for (Target target : allTargets()) {
             boolean first = !current.get().shares().containsKey(target.region());
-            StateWithRelapses standing = targetStates.of(first ? RegionId.DEFAULT : target.region(), target.cdn());
-            boolean drained = standing.state() instanceof TargetState.Drained;
-            if (drained ? !target.drained() : startsWithoutUsers(standing, target)) {
-                states.put(target.key(), withoutHoldDown(standing, target));
+            StateWithRelapses remembered = targetStates.of(first ? RegionId.DEFAULT : target.region(), target.cdn());
+            boolean drained = remembered.state() instanceof TargetState.Drained;
+            if (drained ? !target.drained() : startsWithoutUsers(remembered, target)) {
+                states.put(target.key(), withoutHoldDown(remembered, target));
             } else if (first) {
-                states.put(target.key(), standing);
+                states.put(target.key(), remembered);
             }
         }
         return states.isEmpty() ? this : copy(verdicts, interventions, current, targetStates.with(states), gates, now);
@@ -310,7 +310,7 @@ public record Situation(
     public Situation withRememberedSlowness() {
         Situation known = this;
         for (Target target : allTargets()) {
-            if (target.standing().slowness().isPresent()) {
+            if (target.remembered().slowness().isPresent()) {
                 known = Slowness.verdictOn(target).map(known::with).orElse(known);
             }
         }
@@ -326,8 +326,8 @@ public record Situation(
     }
 
     /** Whether a working target is about to get its first users. */
-    private boolean startsWithoutUsers(StateWithRelapses standing, Target target) {
-        return standing.state() instanceof TargetState.In
+    private boolean startsWithoutUsers(StateWithRelapses remembered, Target target) {
+        return remembered.state() instanceof TargetState.In
                 && !oneAnswer()
                 && target.heldBp() == 0
                 && target.weight() > 0
@@ -337,16 +337,16 @@ public record Situation(
     }
 
     /** The state before a drain if the CDN had failed. Otherwise it is in use if no users have left, or its hold-down is over. */
-    private StateWithRelapses withoutHoldDown(StateWithRelapses standing, Target target) {
-        if (standing.state().out().isEmpty()
+    private StateWithRelapses withoutHoldDown(StateWithRelapses remembered, Target target) {
+        if (remembered.state().out().isEmpty()
                 && target.weight() > 0
                 && target.heldBp() >= Math.max(1, target.configuredBp())) {
-            return standing.with(new TargetState.In());
+            return remembered.with(new TargetState.In());
         }
-        Duration holdDown = standing.relapses().holdDown(name.failback(), now);
+        Duration holdDown = remembered.relapses().holdDown(name.failback(), now);
         Instant over = now.minus(holdDown);
         TargetState.Out rested = new TargetState.Out(over, holdDown, Optional.of(over));
-        return standing.with(standing.state().out().orElse(rested));
+        return remembered.with(remembered.state().out().orElse(rested));
     }
 
     Optional<Intervention.Pin> pin(RegionId region) {

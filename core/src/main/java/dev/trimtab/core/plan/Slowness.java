@@ -50,7 +50,7 @@ public record Slowness(int millis, double factor, Instant since) {
     }
 
     private static Optional<Slowness> remembered(Target target) {
-        return target.standing().slowness().filter(slow -> !target.situation().reached(slow.until()));
+        return target.remembered().slowness().filter(slow -> !target.situation().reached(slow.until()));
     }
 
     /** Whether a restart or a time without a quorum lies between the beginning and this verdict. */

@@ -82,14 +82,14 @@ record Target(Situation situation, RegionId region, CdnId cdn) {
         }
         boolean lost = cacheUnused()
                 && state().out()
-                        .filter(out -> standing().with(out).afterFault())
+                        .filter(out -> remembered().with(out).afterFault())
                         .isPresent();
-        return lost ? 0 : standing().cache().at(heldBp(), situation.now());
+        return lost ? 0 : remembered().cache().at(heldBp(), situation.now());
     }
 
     /** Whether it has users, and its cache is not full yet. */
     boolean warmsUp() {
-        return spec().cache().isPresent() && standing().cache().fills(heldBp(), situation.now());
+        return spec().cache().isPresent() && remembered().cache().fills(heldBp(), situation.now());
     }
 
     /** Whether it is an edge whose cache will get no warmer. */
@@ -176,12 +176,12 @@ record Target(Situation situation, RegionId region, CdnId cdn) {
     }
 
     /** What is remembered of it. */
-    StateWithRelapses standing() {
+    StateWithRelapses remembered() {
         return situation.targetStates().of(region, cdn);
     }
 
     TargetState state() {
-        return standing().state();
+        return remembered().state();
     }
 
     boolean in() {

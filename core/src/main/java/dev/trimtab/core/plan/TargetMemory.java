@@ -74,32 +74,33 @@ public final class TargetMemory {
     }
 
     private StateWithRelapses next(Target target) {
-        StateWithRelapses standing = target.standing();
+        StateWithRelapses remembered = target.remembered();
         Optional<Intervention.Drain> drain = target.drain();
         if (drain.isPresent()) {
-            return standing.with(new TargetState.Drained(drain.get().id(), outDuringDrain(target)));
+            return remembered.with(new TargetState.Drained(drain.get().id(), outDuringDrain(target)));
         }
         int after = afterBp(target);
         if (target.unhealthy() && (belowFullShare(target) || loses(target, Why.FAILOVER))) {
             return sameFault(target)
-                    ? standing.with(noted(target, (TargetState.Out) standing.state()))
+                    ? remembered.with(noted(target, (TargetState.Out) remembered.state()))
                     : failed(target);
         }
         if (loses(target, Why.RELIEF)) {
             TargetState.Relapses relapses =
-                    allLeaveAgain(target) ? standing.relapses().oneMore(now) : standing.relapses();
-            return standing.with(relapses)
+                    allLeaveAgain(target) ? remembered.relapses().oneMore(now) : remembered.relapses();
+            return remembered
+                    .with(relapses)
                     .with(new TargetState.Eased(after, now, relapses.holdDown(failback, now), Optional.empty()));
         }
-        return switch (standing.state()) {
-            case TargetState.In in -> standing;
+        return switch (remembered.state()) {
+            case TargetState.In in -> remembered;
             case TargetState.Out out ->
                 target.ending() && after == 0
-                        ? standing.with(new TargetState.Eased(0, now, out.holdDown(), Optional.empty()))
+                        ? remembered.with(new TargetState.Eased(0, now, out.holdDown(), Optional.empty()))
                         : back(target, noted(target, out));
             case TargetState.Eased eased -> back(target, noted(target, eased));
             case TargetState.Returning returning -> back(target, returning);
-            case TargetState.Drained drained -> standing;
+            case TargetState.Drained drained -> remembered;
         };
     }
 
@@ -114,7 +115,7 @@ public final class TargetMemory {
     private boolean allLeaveAgain(Target target) {
         return afterBp(target) == 0
                 && !target.ending()
-                && target.standing().relapses().justBack(failback, now);
+                && target.remembered().relapses().justBack(failback, now);
     }
 
     private boolean loses(Target target, Why why) {
@@ -129,10 +130,11 @@ public final class TargetMemory {
 
     /** Users have left it, or would not be sent to it, because it fails. */
     private StateWithRelapses failed(Target target) {
-        StateWithRelapses standing = target.standing();
-        boolean returned = standing.relapses().justBack(failback, now);
-        boolean relapse = returned || (standing.afterFault() && !(standing.state() instanceof TargetState.Eased));
-        StateWithRelapses counted = relapse ? standing.with(standing.relapses().oneMore(now)) : standing;
+        StateWithRelapses remembered = target.remembered();
+        boolean returned = remembered.relapses().justBack(failback, now);
+        boolean relapse = returned || (remembered.afterFault() && !(remembered.state() instanceof TargetState.Eased));
+        StateWithRelapses counted =
+                relapse ? remembered.with(remembered.relapses().oneMore(now)) : remembered;
         return counted.with(new TargetState.Out(
                 now,
                 counted.relapses().holdDown(failback, now),
@@ -142,22 +144,22 @@ public final class TargetMemory {
 
     /** A target that users left: it gets more of them with an accepted step, and is in use again at its full share. */
     private StateWithRelapses back(Target target, TargetState left) {
-        StateWithRelapses standing = target.standing();
+        StateWithRelapses remembered = target.remembered();
         int after = afterBp(target);
         boolean steps = isStep(target);
         Instant away = left instanceof TargetState.Away state ? state.leftAt() : now;
-        StateWithRelapses counted = standing.afterFault()
-                ? standing.with(standing.relapses().afterAbsence(away, now).back(now))
-                : standing;
+        StateWithRelapses counted = remembered.afterFault()
+                ? remembered.with(remembered.relapses().afterAbsence(away, now).back(now))
+                : remembered;
         boolean begun = steps || target.returning() || (target.returns().over(left) && !standbyAwaitsReturn(target));
         if (begun && !situation.pinned(target.region()) && target.usable() && complete(target)) {
             return counted.with(new TargetState.In());
         }
         if (!steps) {
-            return standing.with(left);
+            return remembered.with(left);
         }
         return left instanceof TargetState.Returning returning
-                ? standing.with(new TargetState.Returning(after, now, returning.since()))
+                ? remembered.with(new TargetState.Returning(after, now, returning.since()))
                 : counted.with(new TargetState.Returning(after, now, now));
     }
 
@@ -185,7 +187,7 @@ public final class TargetMemory {
     /** A standby in use takes the users of an origin. After its fault, that must wait for what holds other returns. */
     private boolean standbyAwaitsReturn(Target target) {
         return target.standby()
-                && target.standing().afterFault()
+                && target.remembered().afterFault()
                 && situation.originStandsIn(target.region())
                 && (target.returns().asksFirst() || !target.returns().open());
     }
@@ -225,7 +227,7 @@ public final class TargetMemory {
         Optional<Instant> failing = verdict.state().fails()
                 ? out.failingSince().or(() -> Optional.of(verdict.since()))
                 : out.failingSince().filter(any -> !target.usable());
-        Duration holdDown = target.standing().relapses().holdDown(failback, out.since());
+        Duration holdDown = target.remembered().relapses().holdDown(failback, out.since());
         return new TargetState.Out(out.since(), holdDown, target.returns().cleanSince(out.cleanSince()), failing);
     }
 
@@ -246,15 +248,15 @@ public final class TargetMemory {
         TreeMap<TargetStates.Key, StateWithRelapses> targetStates = new TreeMap<>(known.byRegionAndCdn());
         for (RegionId region : held.shares().keySet()) {
             for (TargetSpec target : name.targets()) {
-                StateWithRelapses standing = known.of(region, target.cdn());
+                StateWithRelapses remembered = known.of(region, target.cdn());
                 int share = held.in(region).of(target.cdn());
                 int configured = name.configuredBp(region, target);
                 boolean less = share < configured - WHOLE_STEP_BP || (share == 0 && configured > 0);
-                if (less && standing.state() instanceof TargetState.In) {
+                if (less && remembered.state() instanceof TargetState.In) {
                     TargetState targetState = share == 0
                             ? new TargetState.Out(now, name.failback().holdDown(), Optional.empty())
                             : new TargetState.Returning(share, now, now);
-                    targetStates.put(new TargetStates.Key(region, target.cdn()), standing.with(targetState));
+                    targetStates.put(new TargetStates.Key(region, target.cdn()), remembered.with(targetState));
                 }
             }
         }
@@ -265,16 +267,16 @@ public final class TargetMemory {
     public static TargetStates withCachesPaused(
             TargetStates known, Plan accepted, Plan served, Instant since, Instant now) {
         TreeMap<TargetStates.Key, StateWithRelapses> states = new TreeMap<>(known.byRegionAndCdn());
-        states.replaceAll((key, standing) -> {
-            StateWithRelapses.Cache cache = standing.cache();
+        states.replaceAll((key, remembered) -> {
+            StateWithRelapses.Cache cache = remembered.cache();
             // A share that the provider has only rounded down was noted before these plans.
             boolean waits = cache.filled() < 1
                     && !cache.at().isBefore(since)
                     && accepted.in(key.region()).of(key.cdn())
                             > served.in(key.region()).of(key.cdn());
             return waits && cache.at().plus(PAUSE_NOTED_EVERY).isBefore(now)
-                    ? standing.with(new StateWithRelapses.Cache(cache.filled(), now))
-                    : standing;
+                    ? remembered.with(new StateWithRelapses.Cache(cache.filled(), now))
+                    : remembered;
         });
         return new TargetStates(states);
     }
@@ -284,14 +286,14 @@ public final class TargetMemory {
         Predicate<Instant> moves = stepped ->
                 !stepped.isBefore(since) && (at.isBefore(stepped) || at.isAfter(stepped.plus(PAUSE_NOTED_EVERY)));
         TreeMap<TargetStates.Key, StateWithRelapses> states = new TreeMap<>(known.byRegionAndCdn());
-        states.replaceAll((key, standing) -> switch (standing.state()) {
+        states.replaceAll((key, remembered) -> switch (remembered.state()) {
             case TargetState.Returning step
             when moves.test(step.steppedAt()) ->
-                standing.with(new TargetState.Returning(step.capBp(), at, step.since()));
+                remembered.with(new TargetState.Returning(step.capBp(), at, step.since()));
             case TargetState.Eased step
             when moves.test(step.steppedAt()) ->
-                standing.with(new TargetState.Eased(step.capBp(), at, step.holdDown(), step.cleanSince()));
-            default -> standing;
+                remembered.with(new TargetState.Eased(step.capBp(), at, step.holdDown(), step.cleanSince()));
+            default -> remembered;
         });
         return new TargetStates(states);
     }
@@ -299,11 +301,11 @@ public final class TargetMemory {
     /** A return whose last step is withdrawn is not complete. As a rebalancing, that step would ignore the window for returns. */
     public static TargetStates stillReturning(TargetStates known, Plan withdrawn, Plan served, Instant steppedAt) {
         TreeMap<TargetStates.Key, StateWithRelapses> states = new TreeMap<>(known.byRegionAndCdn());
-        states.replaceAll((key, standing) -> {
+        states.replaceAll((key, remembered) -> {
             int share = served.in(key.region()).of(key.cdn());
-            boolean completed = standing.state() instanceof TargetState.In
+            boolean completed = remembered.state() instanceof TargetState.In
                     && withdrawn.in(key.region()).of(key.cdn()) > share;
-            return completed ? standing.with(new TargetState.Returning(share, steppedAt, steppedAt)) : standing;
+            return completed ? remembered.with(new TargetState.Returning(share, steppedAt, steppedAt)) : remembered;
         });
         return new TargetStates(states);
     }

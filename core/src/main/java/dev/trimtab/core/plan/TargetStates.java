@@ -34,9 +34,9 @@ public record TargetStates(SortedMap<Key, StateWithRelapses> byRegionAndCdn) {
     public TargetStates upTo(Instant now) {
         TreeMap<Key, StateWithRelapses> put = new TreeMap<>();
         for (Map.Entry<Key, StateWithRelapses> entry : byRegionAndCdn.entrySet()) {
-            StateWithRelapses standing = entry.getValue().upTo(now);
-            if (!Objects.equals(standing, entry.getValue())) {
-                put.put(entry.getKey(), standing);
+            StateWithRelapses remembered = entry.getValue().upTo(now);
+            if (!Objects.equals(remembered, entry.getValue())) {
+                put.put(entry.getKey(), remembered);
             }
         }
         return with(put);
@@ -44,8 +44,8 @@ public record TargetStates(SortedMap<Key, StateWithRelapses> byRegionAndCdn) {
 
     /** Whether the CDN is known to be in use. */
     boolean in(RegionId region, CdnId cdn) {
-        StateWithRelapses standing = byRegionAndCdn.get(new Key(region, cdn));
-        return standing != null && standing.state() instanceof TargetState.In;
+        StateWithRelapses remembered = byRegionAndCdn.get(new Key(region, cdn));
+        return remembered != null && remembered.state() instanceof TargetState.In;
     }
 
     /** A copy with some states replaced; the same object when there are none to replace. */
@@ -65,11 +65,11 @@ public record TargetStates(SortedMap<Key, StateWithRelapses> byRegionAndCdn) {
 
     /** Whether every CDN is in use in every region. CDNs that have reached their configured end date do not count. */
     public boolean allIn() {
-        for (StateWithRelapses standing : byRegionAndCdn.values()) {
-            boolean ended = standing.state() instanceof TargetState.Eased eased
+        for (StateWithRelapses remembered : byRegionAndCdn.values()) {
+            boolean ended = remembered.state() instanceof TargetState.Eased eased
                     && eased.capBp() == 0
                     && eased.cleanSince().isEmpty();
-            if (!ended && !(standing.state() instanceof TargetState.In)) {
+            if (!ended && !(remembered.state() instanceof TargetState.In)) {
                 return false;
             }
         }
