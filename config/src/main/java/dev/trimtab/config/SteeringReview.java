@@ -12,6 +12,7 @@ import dev.trimtab.core.spec.QuorumSpec;
 import dev.trimtab.core.spec.RegionSpec;
 import dev.trimtab.core.spec.TargetSpec;
 import dev.trimtab.core.spec.VantageSpec;
+import dev.trimtab.core.spec.Voters;
 import dev.trimtab.text.Counts;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,7 +49,7 @@ final class SteeringReview {
         boolean separable =
                 providers.stream().allMatch(provider -> ProviderSchema.REGIONS.containsKey(provider.type()));
         List<RegionId> steered = separable ? regions : List.of(RegionId.DEFAULT);
-        steered.forEach(region -> quorum(at, region, quorum));
+        steered.forEach(region -> quorum(at, new Voters(region, steered), quorum));
         if (targets.size() == 1) {
             problems.warning(
                     at.path() + ".targets",
@@ -109,15 +110,11 @@ final class SteeringReview {
         }
     }
 
-    /** A region without vantages uses the reports of all vantages. */
-    private void quorum(Cursor at, RegionId region, QuorumSpec quorum) {
+    private void quorum(Cursor at, Voters voters, QuorumSpec quorum) {
         if (references.vantages().isEmpty()) {
             return; // One error of the section `vantages` says so, instead of a warning for each name.
         }
-        boolean own = references.vantages().values().stream()
-                .anyMatch(vantage -> vantage.region().equals(region));
-        TreeSet<Network> networks = references.vantages().values().stream()
-                .filter(vantage -> !own || vantage.region().equals(region))
+        TreeSet<Network> networks = voters.among(references.vantages().values()).stream()
                 .map(VantageSpec::network)
                 .collect(Collectors.toCollection(TreeSet::new));
         int missing = quorum.reporting() - networks.size();
@@ -125,7 +122,7 @@ final class SteeringReview {
             problems.warning(
                     at.path() + ".quorum",
                     at.get("quorum").map(Cursor::line).orElse(at.line()),
-                    "needs " + quorum.reporting() + " reporting networks, but region " + region
+                    "needs " + quorum.reporting() + " reporting networks, but region " + voters.region()
                             + " has vantages in only "
                             + networks.size() + " " + networks + ", so automation changes nothing there; add " + missing
                             + (missing == 1 ? " vantage in another network" : " vantages in other networks"));

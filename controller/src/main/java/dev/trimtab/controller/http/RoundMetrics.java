@@ -7,6 +7,7 @@ import dev.trimtab.core.name.Shares;
 import dev.trimtab.core.name.SteeredName;
 import dev.trimtab.core.observe.Reading;
 import dev.trimtab.core.spec.TargetSpec;
+import dev.trimtab.core.spec.Voters;
 import dev.trimtab.core.status.NameView;
 import dev.trimtab.core.status.RoundView;
 import dev.trimtab.core.sync.SyncStatus;
@@ -37,7 +38,7 @@ final class RoundMetrics {
 
     private final RoundView view;
     private final MetricsText text;
-    private final Map<RegionId, Double> reporting = new HashMap<>();
+    private final Map<Voters, Double> reporting = new HashMap<>();
 
     private RoundMetrics(RoundView view, MetricsText text) {
         this.view = view;
@@ -189,7 +190,7 @@ final class RoundMetrics {
         text.add("trimtab_freeze_active", names, (name, series) -> series.add(frozen(name) ? 1 : 0, "name", id(name)));
         text.add("trimtab_quorum_reporting_ratio", names, (name, series) -> {
             for (RegionId region : name.regions()) {
-                series.add(reportingRatio(region), "name", id(name), "region", region.value());
+                series.add(reportingRatio(name, region), "name", id(name), "region", region.value());
             }
         });
         text.add("trimtab_provider_behind", names, (name, series) -> {
@@ -214,7 +215,7 @@ final class RoundMetrics {
                     reasons.add(List.of(target.cdn(), state));
                 }
             }
-            if (reportingRatio(region) < 1) {
+            if (reportingRatio(name, region) < 1) {
                 reasons.add(region);
             }
         }
@@ -277,9 +278,9 @@ final class RoundMetrics {
         }
     }
 
-    private double reportingRatio(RegionId region) {
-        return reporting.computeIfAbsent(region, id -> {
-            JudgingNetworks judging = JudgingNetworks.of(view, id);
+    private double reportingRatio(NameView name, RegionId region) {
+        return reporting.computeIfAbsent(new Voters(region, name.regions()), voters -> {
+            JudgingNetworks judging = JudgingNetworks.of(view, voters);
             return judging.configured() == 0 ? 0 : (double) judging.counting() / judging.configured();
         });
     }

@@ -9,6 +9,7 @@ import dev.trimtab.core.spec.NameSpec;
 import dev.trimtab.core.spec.Spec;
 import dev.trimtab.core.spec.TargetSpec;
 import dev.trimtab.core.spec.VantageSpec;
+import dev.trimtab.core.spec.Voters;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -18,6 +19,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.BiPredicate;
+import java.util.function.Predicate;
 
 /** The verdicts of one name and the baselines of its targets. Immutable. */
 public final class NameHealth {
@@ -71,7 +73,7 @@ public final class NameHealth {
     }
 
     /**
-     * Evaluates the name with this snapshot. A region without vantages of its own uses all vantages.
+     * Evaluates the name with this snapshot. {@link Voters} says which vantages count in a region.
      *
      * @param hasUsers whether DNS may send users to a target; only {@link BrokenRequests} asks
      */
@@ -86,11 +88,10 @@ public final class NameHealth {
         TreeMap<RegionId, SortedMap<CdnId, Verdict>> nextVerdicts = new TreeMap<>();
         TreeMap<RegionId, SortedMap<CdnId, Baseline>> nextBaselines = new TreeMap<>();
         for (RegionId region : regions) {
-            List<CheckView> counted = hasVantages(spec, region)
-                    ? all.stream()
-                            .filter(check -> check.vantage().region().equals(region))
-                            .toList()
-                    : all;
+            Voters voters = new Voters(region, regions);
+            boolean hasOwn = voters.hasOwn(spec.vantages().values());
+            List<CheckView> own = hasOwn ? from(all, voters::isOwn) : all;
+            List<CheckView> voting = own.size() < all.size() ? from(all, voters::represents) : own;
             SortedMap<CdnId, Baseline> known = baselines.getOrDefault(region, Collections.emptySortedMap());
             BiFunction<CdnId, List<CheckView>, TargetEvaluation> evaluate = (cdn, checks) ->
                     new TargetEvaluation(spec.cdn(cdn), name, checks, known.getOrDefault(cdn, Baseline.INITIAL), now);
@@ -99,7 +100,10 @@ public final class NameHealth {
             for (TargetSpec target : name.targets()) {
                 CdnId cdn = target.cdn();
                 Baseline baseline = known.getOrDefault(cdn, Baseline.INITIAL);
-                TargetEvaluation evaluation = evaluate.apply(cdn, checksOf(cdn, counted));
+                TargetEvaluation evaluation = evaluate.apply(cdn, checksOf(cdn, own));
+                if (voting.size() > own.size()) {
+                    evaluation = ownOrAll(evaluation, evaluate.apply(cdn, checksOf(cdn, voting)));
+                }
                 evaluations.add(evaluation);
                 learned.put(cdn, baseline.next(evaluation, evaluatedAt, now));
             }
@@ -119,13 +123,17 @@ public final class NameHealth {
                 refreshAt(name, clean, now));
     }
 
-    private static boolean hasVantages(Spec spec, RegionId region) {
-        for (VantageSpec vantage : spec.vantages().values()) {
-            if (vantage.region().equals(region)) {
-                return true;
-            }
-        }
-        return false;
+    private static List<CheckView> from(List<CheckView> all, Predicate<VantageSpec> vantages) {
+        return all.stream().filter(check -> vantages.test(check.vantage())).toList();
+    }
+
+    /**
+     * Vantages of other regions can complete a quorum or show an outage. They cannot outvote the region's own, which may stand for
+     * most of the users.
+     */
+    private static TargetEvaluation ownOrAll(TargetEvaluation own, TargetEvaluation withOthers) {
+        boolean outage = withOthers.state() == Verdict.State.UNHEALTHY && own.state() != Verdict.State.UNHEALTHY;
+        return outage || !own.known() ? withOthers : own;
     }
 
     private static List<CheckView> checksOf(CdnId cdn, List<CheckView> all) {

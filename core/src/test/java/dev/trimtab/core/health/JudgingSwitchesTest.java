@@ -29,15 +29,17 @@ import dev.trimtab.core.spec.FailureClass;
 import dev.trimtab.core.spec.ProbeKind;
 import dev.trimtab.core.spec.QuorumSpec;
 import dev.trimtab.core.spec.Spec;
-import dev.trimtab.core.spec.VantageSpec;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.function.IntPredicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Each test depends on a single decision of the health package. {@code make mutants} disables these decisions one by
@@ -246,30 +248,52 @@ class JudgingSwitchesTest {
         assertThat(state(health, "default").usable()).isTrue();
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        // vantages in default, vantages that see an outage, whether eu is steered separately
+        "2, 0 1, false, UNHEALTHY",
+        "2, 2 3 4 5, false, UNHEALTHY",
+        "2, 2 3 4 5, true, HEALTHY",
+        "2, 2 3, false, HEALTHY",
+        "1, 0, false, HEALTHY",
+        "1, 0, true, UNKNOWN"
+    })
+    void vantages_of_a_region_that_is_not_steered_vote_for_default_but_do_not_outvote_its_own(
+            int own, String failing, boolean separately, Verdict.State expected) {
+        List<RegionId> steered = separately ? List.of(Scene.EU, RegionId.DEFAULT) : List.of(RegionId.DEFAULT);
+
+        NameHealth health =
+                inRegions(RegionId.DEFAULT, own, steered, vantage -> failing.contains(String.valueOf(vantage)));
+
+        assertThat(state(health, "default")).isEqualTo(expected);
+    }
+
     private static Verdict.State state(NameHealth health, String region) {
         return health.verdicts().get(new RegionId(region)).get(A).state();
     }
 
     /** Edge A is down for two of six vantages, which are the only ones in Africa. */
     private static NameHealth inTwoRegions() {
+        RegionId af = new RegionId("af");
+        return inRegions(af, 2, List.of(af, Scene.EU, RegionId.DEFAULT), vantage -> vantage < 2);
+    }
+
+    /** The first of six vantages are in one region, the others in {@code eu}. Edge A is down for some of them. */
+    private static NameHealth inRegions(RegionId first, int inFirst, List<RegionId> steered, IntPredicate down) {
         Scene scene = scene(ProbeKind.APPLICATION);
         scene.run(Duration.ofMinutes(10));
-        scene.faults =
-                (vantage, cdn, kind) -> vantage < 2 && cdn.equals(A) ? Fault.of(1, FailureClass.STATUS) : Fault.NONE;
-        scene.run(Duration.ofMinutes(2));
+        scene.faults = (vantage, cdn, kind) ->
+                down.test(vantage) && cdn.equals(A) ? Fault.of(1, FailureClass.STATUS) : Fault.NONE;
+        scene.run(Duration.ofMinutes(8));
         SpecBuilder two = Specs.from(scene.spec);
-        for (VantageSpec vantage : scene.spec.vantages().values()) {
-            boolean african = vantage.id().equals(vantage(0)) || vantage.id().equals(vantage(1));
-            two.vantage(
-                    vantage.id(),
-                    new RegionId(african ? "af" : "eu"),
-                    vantage.network().asn());
+        for (int number = 0; number < scene.spec.vantages().size(); number++) {
+            two.vantage(vantage(number), number < inFirst ? first : Scene.EU, 64_500 + number);
         }
         Spec spec = two.build();
         return NameHealth.NONE.next(
                 spec,
                 scene.name,
-                List.of(new RegionId("af"), new RegionId("eu"), RegionId.DEFAULT),
+                steered,
                 scene.snapshot.next(spec, scene.reports, scene.now),
                 (region, cdn) -> true,
                 scene.now);

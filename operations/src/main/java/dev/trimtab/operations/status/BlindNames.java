@@ -5,6 +5,7 @@ import dev.trimtab.core.health.HealthState;
 import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.spec.Automation;
+import dev.trimtab.core.spec.Voters;
 import dev.trimtab.core.status.NameView;
 import dev.trimtab.core.status.RoundView;
 import dev.trimtab.operations.text.Sentence;
@@ -20,7 +21,7 @@ import java.util.Optional;
  */
 final class BlindNames {
     private final RoundView round;
-    private final Map<RegionId, JudgingNetworks> judging = new HashMap<>();
+    private final Map<Voters, JudgingNetworks> judging = new HashMap<>();
     private final Map<String, ProblemBuilder> byCause = new LinkedHashMap<>();
 
     private BlindNames(RoundView round) {
@@ -61,7 +62,8 @@ final class BlindNames {
         int needed = name.spec().quorum().reporting();
         boolean found = false;
         for (RegionId region : name.regions()) {
-            JudgingNetworks networks = judging.computeIfAbsent(region, id -> JudgingNetworks.of(round, id));
+            JudgingNetworks networks = judging.computeIfAbsent(
+                    new Voters(region, name.regions()), voters -> JudgingNetworks.of(round, voters));
             if (networks.configured() < needed) {
                 int missing = needed - networks.configured();
                 tooFew(

@@ -2,13 +2,12 @@ package dev.trimtab.operations.status;
 
 import dev.trimtab.core.health.VantageMute;
 import dev.trimtab.core.name.Network;
-import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.name.VantageId;
 import dev.trimtab.core.spec.VantageSpec;
+import dev.trimtab.core.spec.Voters;
 import dev.trimtab.core.status.RoundView;
 import dev.trimtab.text.Counts;
 import java.util.Collection;
-import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -27,12 +26,9 @@ public record JudgingNetworks(int configured, int counting, SortedMap<String, So
     /** Maximum number of vantages that a sentence names for each reason. */
     private static final int NAMED = 3;
 
-    /** The networks for a region. A region without vantages of its own uses all networks. */
-    public static JudgingNetworks of(RoundView round, RegionId region) {
-        List<VantageSpec> own = round.spec().vantages().values().stream()
-                .filter(vantage -> vantage.region().equals(region))
-                .toList();
-        return own.isEmpty() ? of(round) : of(round, own);
+    /** The networks for one region of a name. */
+    public static JudgingNetworks of(RoundView round, Voters voters) {
+        return of(round, voters.among(round.spec().vantages().values()));
     }
 
     /** The networks for all regions. */

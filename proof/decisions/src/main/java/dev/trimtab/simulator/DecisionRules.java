@@ -17,6 +17,7 @@ import dev.trimtab.core.spec.NameSpec;
 import dev.trimtab.core.spec.Spec;
 import dev.trimtab.core.spec.TargetSpec;
 import dev.trimtab.core.spec.VantageSpec;
+import dev.trimtab.core.spec.Voters;
 import dev.trimtab.core.status.NameView;
 import dev.trimtab.core.status.RoundView;
 import java.time.Duration;
@@ -25,7 +26,6 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -188,7 +188,8 @@ final class DecisionRules {
             if (before.map(plan -> plan.in(region).equals(wanted.in(region))).orElse(false)) {
                 continue;
             }
-            int networks = reportingNetworks(controller, spec, region, old).size();
+            int networks = reportingNetworks(controller, spec, new Voters(region, name.regions()), old)
+                    .size();
             if (networks < name.spec().quorum().reporting()) {
                 broken.accept("shares of " + name.spec().name() + " in " + region + " moved, and " + networks
                         + " networks reported within " + old.toSeconds() + " s; "
@@ -205,19 +206,15 @@ final class DecisionRules {
                         .allMatch(region -> reportingNetworks(
                                                 controller,
                                                 controller.spec(),
-                                                region,
+                                                new Voters(region, spec.regions()),
                                                 spec.detect().staleAfter())
                                         .size()
                                 >= spec.quorum().reporting());
     }
 
-    private Set<Network> reportingNetworks(
-            SimulatedController controller, Spec spec, RegionId region, Duration within) {
-        List<VantageSpec> own = spec.vantages().values().stream()
-                .filter(vantage -> vantage.region().equals(region))
-                .toList();
+    private Set<Network> reportingNetworks(SimulatedController controller, Spec spec, Voters voters, Duration within) {
         Set<VantageId> electorate = new HashSet<>();
-        (own.isEmpty() ? spec.vantages().values() : own).forEach(vantage -> electorate.add(vantage.id()));
+        voters.among(spec.vantages().values()).forEach(vantage -> electorate.add(vantage.id()));
         Set<Network> networks = new HashSet<>();
         for (Map.Entry<VantageId, ReceivedReport> entry :
                 controller.feed().newest().entrySet()) {

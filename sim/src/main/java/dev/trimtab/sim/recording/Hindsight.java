@@ -2,11 +2,13 @@ package dev.trimtab.sim.recording;
 
 import dev.trimtab.core.health.ProbeCounts;
 import dev.trimtab.core.name.CdnId;
+import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.name.TargetId;
 import dev.trimtab.core.name.VantageId;
 import dev.trimtab.core.spec.CdnKind;
 import dev.trimtab.core.spec.NameSpec;
 import dev.trimtab.core.spec.Spec;
+import dev.trimtab.core.spec.Voters;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -30,10 +32,15 @@ final class Hindsight {
     private Hindsight() {}
 
     static BacktestResult.Right of(
-            Spec spec, ProbeStatistics statistics, NameSpec name, List<BacktestResult.Change> changes, Instant now) {
+            Spec spec,
+            ProbeStatistics statistics,
+            NameSpec name,
+            List<RegionId> steered,
+            List<BacktestResult.Change> changes,
+            Instant now) {
         boolean seen = false;
         for (BacktestResult.Change change : changes) {
-            Collection<VantageId> judges = Recordable.judges(spec, change.region());
+            Collection<VantageId> judges = Recordable.judges(spec, new Voters(change.region(), steered));
             for (Map.Entry<CdnId, Integer> was : change.before().bp().entrySet()) {
                 if (change.after().of(was.getKey()) >= was.getValue()) {
                     continue;

@@ -1,6 +1,5 @@
 package dev.trimtab.sim.recording;
 
-import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.name.Shares;
 import dev.trimtab.core.name.SteeredName;
 import dev.trimtab.core.name.VantageId;
@@ -9,6 +8,7 @@ import dev.trimtab.core.spec.NameSpec;
 import dev.trimtab.core.spec.ProbeSpec;
 import dev.trimtab.core.spec.Spec;
 import dev.trimtab.core.spec.VantageSpec;
+import dev.trimtab.core.spec.Voters;
 import java.util.Collection;
 import java.util.Optional;
 import java.util.SortedSet;
@@ -55,12 +55,9 @@ final class Recordable {
                 .allMatch(cdn -> name.target(cdn).isPresent());
     }
 
-    /** The vantages whose results count for a region: those in the region, or all if it has none. */
-    static Collection<VantageId> judges(Spec spec, RegionId region) {
-        Collection<VantageId> own = spec.vantages().values().stream()
-                .filter(vantage -> vantage.region().equals(region))
+    static Collection<VantageId> judges(Spec spec, Voters voters) {
+        return voters.among(spec.vantages().values()).stream()
                 .map(VantageSpec::id)
                 .toList();
-        return own.isEmpty() ? spec.vantages().keySet() : own;
     }
 }

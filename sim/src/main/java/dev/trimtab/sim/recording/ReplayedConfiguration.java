@@ -147,7 +147,7 @@ final class ReplayedConfiguration {
                 name.lastMove().map(decision -> decision.because()).orElse(""),
                 changes,
                 is.get().move() == Move.ESCAPE
-                        ? Hindsight.of(spec, statistics, name.spec(), changes, world.now())
+                        ? Hindsight.of(spec, statistics, name.spec(), name.regions(), changes, world.now())
                         : BacktestResult.Right.NOT_ASKED));
     }
 

@@ -10,6 +10,7 @@ import dev.trimtab.core.name.TargetId;
 import dev.trimtab.core.name.VantageId;
 import dev.trimtab.core.spec.NameSpec;
 import dev.trimtab.core.spec.Spec;
+import dev.trimtab.core.spec.Voters;
 import dev.trimtab.core.status.NameView;
 import dev.trimtab.core.status.RoundView;
 import java.time.Duration;
@@ -37,7 +38,7 @@ final class UserImpact {
 
     private final Spec spec;
     private final ProbeStatistics statistics;
-    private final Map<RegionId, Collection<VantageId>> judges = new HashMap<>();
+    private final Map<Voters, Collection<VantageId>> judges = new HashMap<>();
     private double unhealthy;
     private double failed;
 
@@ -68,7 +69,7 @@ final class UserImpact {
                 double users = spec.usersShare(regions, region) * minutes;
                 name.publication().ifPresent(done -> {
                     Shares shares = done.plan().in(region);
-                    failed += users * failing(name.spec(), region, shares, now);
+                    failed += users * failing(name.spec(), new Voters(region, regions), shares, now);
                     Map<CdnId, Verdict> verdicts = name.verdicts().getOrDefault(region, new TreeMap<>());
                     shares.bp().forEach((cdn, bp) -> {
                         Verdict verdict = verdicts.get(cdn);
@@ -88,15 +89,16 @@ final class UserImpact {
             NameSpec name = spec.names().get(id);
             if (name != null && minutes > 0) {
                 List<RegionId> regions = List.copyOf(byRegion.keySet());
-                byRegion.forEach((region, shares) ->
-                        failed += spec.usersShare(regions, region) * minutes * failing(name, region, shares, now));
+                byRegion.forEach((region, shares) -> failed += spec.usersShare(regions, region)
+                        * minutes
+                        * failing(name, new Voters(region, regions), shares, now));
             }
         });
     }
 
     /** The ratio of a region's users whose target currently fails, according to the latest probes. */
-    private double failing(NameSpec name, RegionId region, Shares shares, Instant now) {
-        Collection<VantageId> own = judges.computeIfAbsent(region, it -> Recordable.judges(spec, it));
+    private double failing(NameSpec name, Voters voters, Shares shares, Instant now) {
+        Collection<VantageId> own = judges.computeIfAbsent(voters, it -> Recordable.judges(spec, it));
         Duration asked = name.detect().interval().multipliedBy(INTERVALS);
         Duration window = asked.compareTo(WINDOW_MIN) < 0 ? WINDOW_MIN : asked;
         double part = 0;

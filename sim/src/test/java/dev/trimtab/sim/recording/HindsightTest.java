@@ -42,7 +42,8 @@ final class HindsightTest {
 
     @Test
     void without_reports_there_is_no_result() {
-        assertThat(Hindsight.of(SPEC, new ProbeStatistics(check -> true), name(), leavingWest(), Tape.at(9)))
+        assertThat(Hindsight.of(
+                        SPEC, new ProbeStatistics(check -> true), name(), name().regions(), leavingWest(), Tape.at(9)))
                 .isEqualTo(BacktestResult.Right.UNDECIDABLE);
     }
 
@@ -59,6 +60,7 @@ final class HindsightTest {
                 SPEC,
                 statistics,
                 name(),
+                name().regions(),
                 leavingWest(),
                 Tape.at(FAULT_START + 1).plusMillis(250));
     }
