@@ -347,18 +347,21 @@ public final class ControlLoop {
                 synchronizer.nextReadAt(step.name(), result.state().memory().publication(), providers, step.now());
         queue.addAt(step.name().name(), Reconciler.recheckAt(candidate, result, readAt));
         gateControl.need(step.name().name(), candidate.needed());
-        dropApproval(step, result.decision());
+        dropApproval(step, result);
     }
 
     /**
-     * Removes an approval after its plan was written, when no plan waits, or when another one is offered. It must not
+     * Removes an approval after a provider has taken its plan, when no plan waits, or when another one is offered. It must not
      * apply when the same shares are offered again later.
      */
-    private void dropApproval(StepInput step, Decision decision) {
-        step.approved().filter(digest -> !waits(decision, digest)).ifPresent(digest -> {
-            approvals.remove(step.name().name(), digest);
-            queue.add(step.name().name());
-        });
+    private void dropApproval(StepInput step, Reconciler.Result result) {
+        step.approved()
+                .filter(digest -> !waits(result.decision(), digest)
+                        && !WaitingPlan.waitsForProviders(digest, result.state().memory(), step))
+                .ifPresent(digest -> {
+                    approvals.remove(step.name().name(), digest);
+                    queue.add(step.name().name());
+                });
     }
 
     private static boolean waits(Decision decision, String digest) {

@@ -167,6 +167,12 @@ final class WaitingPlan {
         }));
     }
 
+    /** Whether the plan with this digest waits. If it is withdrawn because providers fail, it will be offered again. */
+    static boolean waitsForProviders(String digest, PlanStore.Memory memory, StepInput input) {
+        return waits(memory, input)
+                && memory.publication().orElseThrow().plan().digest().equals(digest);
+    }
+
     /** Whether the published plan changes shares, and no provider is known to have taken it. */
     private static boolean waits(PlanStore.Memory memory, StepInput input) {
         return input.records().progress(memory.generation()).holding() == 0
