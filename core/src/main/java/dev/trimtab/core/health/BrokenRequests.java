@@ -49,17 +49,20 @@ final class BrokenRequests {
                 .map(whole -> Candidate.of(whole, broken, evaluate))
                 .toList();
         Predicate<Candidate> helped =
-                from -> all.stream().anyMatch(to -> to.better() && helps(broken, from.whole, to.whole));
+                from -> all.stream().anyMatch(to -> to.canTakeUsers() && helps(broken, from.whole, to.whole));
         if (all.stream().noneMatch(from -> from.needsMove() && hasUsers.test(from.whole.cdn()) && helped.test(from))) {
             return evaluations;
         }
-        // Where a move would not help, all requests count. No other target can prove that it passes these.
+        // A target whose users no move would help keeps its verdict from all requests, so they stay.
         return all.stream()
-                .map(one -> one.better() || (one.down() && helped.test(one)) ? one.rest : one.whole)
+                .map(one -> one.canTakeUsers() || (one.down() && helped.test(one)) ? one.rest : one.whole)
                 .toList();
     }
 
-    /** One target with and without the broken requests. */
+    /**
+     * @param whole the evaluation of a target from all requests
+     * @param rest the same without the broken ones
+     */
     private record Candidate(TargetEvaluation whole, TargetEvaluation rest) {
         static Candidate of(
                 TargetEvaluation whole,
@@ -74,7 +77,7 @@ final class BrokenRequests {
             return new Candidate(whole, rest);
         }
 
-        boolean better() {
+        boolean canTakeUsers() {
             return servesPages(rest) && whole.evidence().last().ratio() <= FAILED_RATIO_MAX;
         }
 

@@ -124,7 +124,7 @@ final class FaultyVantages {
                 neighboursPassAll &= neighbour && compared.allPass();
             }
         }
-        boolean regionDecides = inRegion.size() >= NETWORKS_MIN || pageFailsInRegion(vantageState, inRegion);
+        boolean regionDecides = inRegion.size() >= NETWORKS_MIN || otherNetworkInRegionAgrees(vantageState, inRegion);
         Map<Network, Boolean> byNetwork = regionDecides ? inRegion : anywhere;
         if (byNetwork.isEmpty()) {
             // No vantage is left to compare with: a muted one stays muted until one of its targets passes.
@@ -144,7 +144,7 @@ final class FaultyVantages {
      * Whether some requests pass from this vantage, and the only other network of its region does not contradict it. A page may fail in
      * one region alone, so other regions prove nothing then.
      */
-    private static boolean pageFailsInRegion(VantageState vantageState, Map<Network, Boolean> contradicts) {
+    private static boolean otherNetworkInRegionAgrees(VantageState vantageState, Map<Network, Boolean> contradicts) {
         return contradicts.containsValue(false)
                 && !contradicts.containsKey(vantageState.vantage().network())
                 && vantageState.anyRequestPasses();

@@ -107,9 +107,9 @@ final class Allocation {
         return full.stream().anyMatch(CapacityLimits.Limit::origin);
     }
 
-    /** Whether a change raises the load under a limit that stopped users of the last move. */
-    boolean loadsFullLimit(Plan from, Plan to) {
-        return full.stream().anyMatch(limit -> limit.load(to) > limit.load(from) + CapacityLimits.ROUNDING_BP);
+    /** The limits that stopped users of the last move. */
+    List<CapacityLimits.Limit> reached() {
+        return full.stream().distinct().toList();
     }
 
     /** Whether waiting may bring more room under a limit that stopped users of a region. */
@@ -146,13 +146,9 @@ final class Allocation {
     List<Users> move(List<Users> all) {
         full.clear();
         List<Flow> flows = all.stream().map(Flow::new).toList();
-        Map<Turn, List<Flow>> turns = flows.stream()
-                .collect(Collectors.groupingBy(flow -> turn(flow.users, all), TreeMap::new, Collectors.toList()));
-        for (List<Flow> turn : turns.values()) {
-            while (turn.stream().anyMatch(flow -> flow.groups.hasNext())) {
-                turn.forEach(Flow::nextGroup);
-                fill(turn);
-            }
+        while (flows.stream().anyMatch(flow -> flow.groups.hasNext())) {
+            flows.forEach(Flow::nextGroup);
+            fill(flows);
         }
         return flows.stream()
                 .filter(flow -> flow.leftBp > 0)
@@ -160,39 +156,59 @@ final class Allocation {
                 .toList();
     }
 
-    /** The order in which users get room, if they leave different CDNs. */
-    private enum Turn {
-        /** Their cache misses count for the origin already, so they need the least of its room. */
-        DEAD_WITH_COLD_CACHE,
-        OTHERS,
-        /** Their CDN has failed, but still answers some requests, while others get no page at all. */
-        BETTER_OFF
+    /**
+     * Moves users of failed targets with {@link #moveWithRoom}. If the room does not suffice for all, their {@link Priority} decides.
+     * Returns those who stay.
+     */
+    List<Users> failOver(List<Users> all, Function<Target, List<List<CdnId>>> others) {
+        Map<Priority, List<Users>> byPriority = all.stream()
+                .collect(Collectors.groupingBy(users -> priority(users, all), TreeMap::new, Collectors.toList()));
+        if (byPriority.size() < 2
+                || with(use).moveWithRoom(withoutSorryPages(all), others).isEmpty()) {
+            return moveWithRoom(all, others);
+        }
+        byPriority.values().forEach(together -> moveWithRoom(withoutSorryPages(together), others));
+        // Those who moved last may have freed room. Only the users who are left then get a sorry page.
+        return moveWithRoom(stillThere(all), others);
     }
 
-    private Turn turn(Users users, List<Users> all) {
-        Optional<Target> failed = source(users).filter(Target::unhealthy);
-        if (failed.isEmpty()
-                || all.stream()
-                        .filter(others -> !others.from().equals(users.from()))
-                        .noneMatch(others ->
-                                source(others).filter(Target::servesNothing).isPresent())) {
-            return Turn.OTHERS;
-        }
-        if (!failed.get().servesNothing()) {
-            return Turn.BETTER_OFF;
-        }
-        return failed.get().warmsUp() && !limits.ofOrigins().isEmpty() ? Turn.DEAD_WITH_COLD_CACHE : Turn.OTHERS;
+    private List<Users> stillThere(List<Users> all) {
+        return all.stream()
+                .map(users -> users.left(
+                        Math.min(users.bp(), heldBp(users.region(), users.from().orElseThrow()))))
+                .filter(users -> users.bp() > 0)
+                .toList();
     }
 
-    /** The target that users leave; empty if they have none, or it was removed. */
-    private Optional<Target> source(Users users) {
-        return users.from()
-                .filter(cdn -> situation.name().target(cdn).isPresent())
-                .map(cdn -> situation.target(users.region(), cdn));
+    /** The order in which users of a failed CDN get room. It matters only if users of another one get no page at all. */
+    private enum Priority {
+        /** Their CDN is dead and its cache cold. Their misses count for the origin already, so they need little of its room. */
+        FIRST,
+        NORMAL,
+        /** Their CDN still answers some requests. */
+        LAST
+    }
+
+    private Priority priority(Users users, List<Users> all) {
+        Target from = source(users);
+        boolean othersGetNothing = all.stream()
+                .map(this::source)
+                .anyMatch(other -> !other.cdn().equals(from.cdn()) && other.servesNothing());
+        if (!from.unhealthy() || !othersGetNothing) {
+            return Priority.NORMAL;
+        }
+        if (!from.servesNothing()) {
+            return Priority.LAST;
+        }
+        return from.warmsUp() && !limits.ofOrigins().isEmpty() ? Priority.FIRST : Priority.NORMAL;
+    }
+
+    private Target source(Users users) {
+        return situation.target(users.region(), users.from().orElseThrow());
     }
 
     /**
-     * The same, but others make room for those who would have to stay: users of a full target go to targets that have room. No more
+     * Like {@link #move}, but others make room for those who would have to stay: users of a full target go to targets that have room. No more
      * of them than needed. Returns those who stay.
      *
      * @param others where users of a full target may go
@@ -241,12 +257,14 @@ final class Allocation {
 
     /** How many of these users would have to stay, or get a sorry page. */
     private int unservedBp(List<Users> all) {
-        return sum(with(use)
-                .move(all.stream()
-                        .map(users -> users.toward(without(
-                                users.to(),
-                                cdn -> situation.target(users.region(), cdn).sorryPage())))
-                        .toList()));
+        return sum(with(use).move(withoutSorryPages(all)));
+    }
+
+    private List<Users> withoutSorryPages(List<Users> all) {
+        return all.stream()
+                .map(users -> users.toward(without(
+                        users.to(), cdn -> situation.target(users.region(), cdn).sorryPage())))
+                .toList();
     }
 
     /**
@@ -259,17 +277,11 @@ final class Allocation {
         }
         Allocation more = new Allocation(situation, limits.duringOutage(), use, shares);
         more.move(waiting.stream()
-                .filter(users -> situation
-                        .target(users.region(), users.from().orElseThrow())
-                        .unhealthyEdge())
+                .filter(users -> source(users).unhealthyEdge())
                 .map(this::toWarmEdges)
                 .toList());
         shares.putAll(more.shares);
-        return waiting.stream()
-                .map(users -> users.left(
-                        Math.min(users.bp(), heldBp(users.region(), users.from().orElseThrow()))))
-                .filter(users -> users.bp() > 0)
-                .toList();
+        return stillThere(waiting);
     }
 
     /** Where a cache, or a better one, has yet to warm up, waiting makes room without the headroom. */

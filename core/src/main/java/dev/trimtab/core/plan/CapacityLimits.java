@@ -214,6 +214,14 @@ public final class CapacityLimits {
         return more;
     }
 
+    /** With no more load under some limits than a plan causes, because a failover waits for that room. */
+    CapacityLimits reserving(List<Limit> awaited, Plan present) {
+        CapacityLimits more = new CapacityLimits(this, tolerated);
+        awaited.forEach(limit -> more.limits.add(new Limit(
+                limit.cdn(), "failovers come first: present load", false, limit.cost(), limit.load(present))));
+        return more;
+    }
+
     private void add(SafetyRuleSpec rule) {
         String what = "rule " + rule.id() + " on the share";
         if (rule.fact() == Fact.ORIGIN_PROJECTED_SHARE) {
@@ -365,8 +373,8 @@ public final class CapacityLimits {
 
     /** Whether the load under a limit changes without any move: with the measured demand, or with the hit ratios of caches. */
     boolean drifts(Limit limit) {
-        // Cache misses make several CDNs count for one limit. So does a rule on several origins, which only costs a
-        // wait.
+        // Cache misses make several CDNs count for one limit.
+        // A rule on several origins matches too, and causes a needless wait.
         return demandMoves || limit.cost().values().stream().anyMatch(byCdn -> byCdn.size() > 1);
     }
 

@@ -39,6 +39,11 @@ final class Departures {
     /** For so long after an origin has recovered, edges may still answer with its errors from their caches. */
     private static final Duration ERRORS_CACHED = Duration.ofMinutes(1);
 
+    /** From then on, others take errors to make room. For a shorter outage, these would cost more: they last until users return. */
+    private static final Duration LONG_OUTAGE = Duration.ofMinutes(5);
+
+    private static final double FAILURES_MAX_IN_LONG_OUTAGE = 0.25;
+
     /** Users leave a sorry page only for a target that answers most requests. */
     private static final double HALF = 0.5;
 
@@ -173,7 +178,7 @@ final class Departures {
         String keeps = from + " keeps " + from.shareInWords(from.heldBp());
         Optional<String> waits = waitsForOthers(from)
                 .map(until -> keeps + " until " + until.truncatedTo(ChronoUnit.SECONDS)
-                        + " at the latest: the other edges failed less than 5 min ago");
+                        + " at the latest: the other edges failed less than 5 min ago, or have errors");
         if (waits.isPresent()) {
             return leave(from, from.heldBp(), List.of(), () -> waits);
         }
@@ -282,7 +287,7 @@ final class Departures {
 
     /**
      * Until when users wait on a failing edge, because the other edges failed recently too: users may not go back to
-     * it yet, or the fault is younger than one TTL and the other edge's outage ended less than five minutes ago. A
+     * it yet, or the fault is younger than one TTL and the other edge has not worked well for five minutes. A
      * short fault would be over before users follow a DNS change. Empty when users need not wait, or no other edge
      * works.
      */
@@ -292,8 +297,7 @@ final class Departures {
                 .filter(other -> other.edge() && other.usable() && !other.drained())
                 .map(other -> {
                     Instant from = mayReturnFrom(other);
-                    boolean steady = worksAgain(other) || other.returns().outageLongOver();
-                    return steady || from.isAfter(lasts) ? from : lasts;
+                    return worksAgain(other) || from.isAfter(lasts) ? from : lasts;
                 })
                 .min(Instant::compareTo)
                 .filter(until -> !situation.reached(until));
@@ -405,10 +409,10 @@ final class Departures {
         }
         boolean approved =
                 recovered == Recovered.IF_APPROVED || situation.failback().mode() != FailbackSpec.Mode.MANUAL;
-        double errors = errorsWorthRoom(recovered);
+        double tolerated = toleratedFailureRatio(recovered);
         Predicate<Target> works = to -> to.healthy()
                 || (to.in() && to.edge() && to.returns().withoutErrors())
-                || to.returns().takesUsersDespite(errors)
+                || to.returns().takesOverflowBelow(tolerated)
                 || (to.returns().slowEdge()
                         && (recovered == Recovered.ANY
                                 || (!TargetComparison.hasErrors(to.verdict())
@@ -433,15 +437,19 @@ final class Departures {
     }
 
     /** The failure ratio that users of a full target may get, so that it has room. Only drains ask for RESTED. */
-    private double errorsWorthRoom(Recovered recovered) {
+    private double toleratedFailureRatio(Recovered recovered) {
         return switch (recovered) {
             case RESTED -> 0;
             case ALLOWED, IF_APPROVED -> TargetComparison.FEW;
-            case ANY ->
-                situation.allTargets().stream().anyMatch(from -> from.heldBp() > 0 && from.servesNothing())
-                        ? TargetComparison.SOME
-                        : TargetComparison.FEW;
+            case ANY -> inLongOutage() ? FAILURES_MAX_IN_LONG_OUTAGE : TargetComparison.FEW;
         };
+    }
+
+    private boolean inLongOutage() {
+        return situation.allTargets().stream()
+                .anyMatch(dead -> dead.edge()
+                        && dead.servesNothing()
+                        && situation.reached(dead.verdict().since().plus(LONG_OUTAGE)));
     }
 
     /** Whether users of the failing targets could go there directly. They must not reach it through a full target without proof. */

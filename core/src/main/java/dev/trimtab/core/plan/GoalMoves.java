@@ -80,13 +80,13 @@ final class GoalMoves {
 
     /**
      * Limits for the steps away from ending CDNs. Where an edge can take all of these users, the others get no more than their goal:
-     * a rebalancing would move them again.
+     * a rebalancing would move them again. Users who get errors, and those on the last day, take any room.
      */
-    CapacityLimits upToGoal(CapacityLimits room, List<Allocation.Users> leaving) {
+    CapacityLimits cappedAtFinalShares(CapacityLimits room, List<Allocation.Users> leaving) {
         CapacityLimits all = room;
         for (Allocation.Users users : leaving) {
             Target from = situation.target(users.region(), users.from().orElseThrow());
-            if (!from.ending() || !from.healthy() || situation.oneAnswer()) {
+            if (!from.ending() || from.lastDayBegun() || !from.healthy() || situation.oneAnswer()) {
                 return room;
             }
             List<Target> first = users.to().stream()
@@ -96,7 +96,7 @@ final class GoalMoves {
                     .toList();
             for (Target to : first) {
                 if (!limits.of(to).isEmpty() && first.stream().anyMatch(GoalMoves::takesAnyShare)) {
-                    all = all.and(to, "goal", to.shareIn(goal().plan()));
+                    all = all.and(to, "final share", to.shareIn(goal().plan()));
                 }
             }
         }
@@ -627,17 +627,25 @@ final class GoalMoves {
         return fit.by().filter(by -> base.moved(whole) * fit.part() < MORE_BP);
     }
 
-    /** Whether a step loads a limit that keeps users on a failing target or a sorry page, without letting clearly more of them leave. */
-    boolean takesAwaitedRoom(Plan base, Plan step) {
-        Situation before = situation.after(base);
-        Allocation failover = new Allocation(before, limits, base);
-        int waiting = Allocation.sum(failover.move(leaving(before, Departures::failovers)));
-        if (waiting == 0 || !failover.loadsFullLimit(base, step)) {
-            return false;
-        }
-        Situation after = situation.after(step);
-        return Allocation.sum(new Allocation(after, limits, step).move(leaving(after, Departures::failovers)))
-                > waiting - MORE_BP;
+    /** The limits that keep users on a failing target or a sorry page. */
+    List<CapacityLimits.Limit> awaitedByFailovers(Plan base) {
+        Allocation failover = new Allocation(situation.after(base), limits, base);
+        return failover.move(leaving(situation.after(base), Departures::failovers))
+                        .isEmpty()
+                ? List.of()
+                : failover.reached();
+    }
+
+    /** Whether a step loads such a limit, without letting clearly more of these users leave. */
+    private boolean takesAwaitedRoom(Plan base, Plan step) {
+        return awaitedByFailovers(base).stream()
+                        .anyMatch(limit -> limit.load(step) > limit.load(base) + CapacityLimits.ROUNDING_BP)
+                && stayingBp(step) > stayingBp(base) - MORE_BP;
+    }
+
+    private int stayingBp(Plan plan) {
+        Situation then = situation.after(plan);
+        return Allocation.sum(new Allocation(then, limits, plan).move(leaving(then, Departures::failovers)));
     }
 
     /** The users who should leave and have targets to go to. */

@@ -1,5 +1,6 @@
 package dev.trimtab.core.plan;
 
+import dev.trimtab.core.health.Verdict;
 import dev.trimtab.core.spec.FailbackSpec;
 import java.time.Duration;
 import java.time.Instant;
@@ -28,9 +29,10 @@ public final class NextMove {
             next.add(target.verdict().sameUseSince(), situation.name().ttl());
             next.add(target.verdict().sameUseSince(), ReturnConditions.WORSE_AFTER);
             next.add(target.verdict().sameUseSince(), next.failback.holdDownMax());
-            if (target.returning()) {
-                next.add(target.returns().probedEnoughAt(), Duration.ZERO);
+            if (target.is(Verdict.State.UNKNOWN)) {
+                next.add(target.verdict().since(), ReturnConditions.GAP_MAX);
             }
+            target.returns().awaitsProbesUntil().ifPresent(until -> next.add(until, Duration.ZERO));
         }
         situation.targetStates().byRegionAndCdn().values().forEach(next::addWaits);
         situation.changed().ifPresent(next::addPauses);

@@ -237,7 +237,7 @@ public final class Planner {
             case FIRST -> first(refused);
             case FAILOVER -> leave(why, refused, Departures::failovers);
             case OPERATOR -> operators(refused);
-            case RELIEF -> leave(why, refused, Departures::reliefs).filter(this::leavesRoomForFailovers);
+            case RELIEF -> leave(why, refused, Departures::reliefs);
             case REBALANCE ->
                 towardsGoal
                         .rebalanced(refused)
@@ -342,26 +342,22 @@ public final class Planner {
             return Optional.empty();
         }
         Plan base = removed.emptied(refused);
-        CapacityLimits room = (why == Why.RELIEF
-                        ? towardsGoal.upToGoal(Departures.withStepsInHoldDown(situation, limits), leaving)
-                        : limits)
-                .and(refused.shortening());
+        CapacityLimits room =
+                (why == Why.RELIEF ? forRelief(base, leaving, refused) : limits).and(refused.shortening());
         Allocation allocation = new Allocation(situation, room, base).with(use(why, leaving));
         // A drain moves users of other regions only where automation may.
         boolean automatic = situation.name().automation() == Automation.AUTO
                 && !situation.frozen(Intervention.Freeze.Scope.EVERYTHING);
         boolean alone = why == Why.RELIEF || (why == Why.OPERATOR && !automatic);
         Departures.Recovered recovered = why == Why.FAILOVER ? Departures.Recovered.ANY : Departures.Recovered.RESTED;
-        List<Allocation.Users> left = alone
-                ? allocation.move(leaving)
-                : overloaded(
-                        why,
-                        allocation,
-                        allocation.moveWithRoom(
-                                why == Why.FAILOVER ? allocation.warmestFirst(leaving) : leaving,
-                                full -> refused.refuses(full)
-                                        ? List.of()
-                                        : Departures.insteadOf(full, refused, recovered)));
+        Function<Target, List<List<CdnId>>> others =
+                full -> refused.refuses(full) ? List.of() : Departures.insteadOf(full, refused, recovered);
+        List<Allocation.Users> left;
+        if (why == Why.FAILOVER) {
+            left = overloaded(allocation, allocation.failOver(allocation.warmestFirst(leaving), others));
+        } else {
+            left = alone ? allocation.move(leaving) : allocation.moveWithRoom(leaving, others);
+        }
         boolean asks = situation.name().automation() == Automation.RECOMMEND;
         if (!situation.oneAnswer()
                 && !left.isEmpty()
@@ -375,7 +371,8 @@ public final class Planner {
                 left = allocation.moveOffDeadEdges(left);
             }
         }
-        noteRelief(why, leaving, allocation.plan());
+        Plan plan = asks ? forApproval(base, allocation.plan(), leaving, left) : allocation.plan();
+        noteRelief(why, leaving, plan);
         situation.regions().stream()
                 .filter(region ->
                         leaving.stream().noneMatch(users -> users.region().equals(region))
@@ -395,7 +392,8 @@ public final class Planner {
                     from + " keeps "
                             + situation
                                     .target(region, from)
-                                    .shareInWords((waits ? base.in(region) : allocation.shares(region)).of(from))
+                                    .shareInWords(
+                                            (waits ? base : plan).in(region).of(from))
                             + (why == Why.RELIEF
                                     ? ": no other target may take more ("
                                     : ": no other target has capacity for it (")
@@ -405,19 +403,15 @@ public final class Planner {
                 early.add(region);
             }
         }
-        Plan plan = asks ? forApproval(base, allocation.plan(), leaving, left) : allocation.plan();
         return Proposal.of(situation, why, base, plan, false).map(moves -> moves.withEarly(early));
     }
 
-    private boolean leavesRoomForFailovers(Proposal relief) {
-        boolean waits = towardsGoal.takesAwaitedRoom(relief.base().orElseThrow(), relief.plan());
-        if (waits) {
-            notes.clear();
-            relief.regions()
-                    .forEach(region -> note(
-                            region, "a partial move waits until users have left a failing target or a sorry page"));
-        }
-        return !waits;
+    /** The limits for partial moves. They get no room that a failover waits for. */
+    private CapacityLimits forRelief(Plan base, List<Allocation.Users> leaving, Refused refused) {
+        CapacityLimits room =
+                Departures.withStepsInHoldDown(situation, limits).reserving(towardsGoal.awaitedByFailovers(base), base);
+        // A rule may keep users of an ending CDN from their final shares.
+        return refused.equals(Refused.NOTHING) ? towardsGoal.cappedAtFinalShares(room, leaving) : room;
     }
 
     /**
@@ -484,8 +478,8 @@ public final class Planner {
     }
 
     /** Where all users move or none, a working edge with too little capacity is better than a dead one. */
-    private List<Allocation.Users> overloaded(Why why, Allocation allocation, List<Allocation.Users> left) {
-        if (why != Why.FAILOVER || !situation.oneAnswer()) {
+    private List<Allocation.Users> overloaded(Allocation allocation, List<Allocation.Users> left) {
+        if (!situation.oneAnswer()) {
             return left;
         }
         List<Allocation.Users> stay = new ArrayList<>();

@@ -164,8 +164,8 @@ record RemovedCdns(Situation situation, CapacityLimits limits, BiConsumer<Region
     }
 
     private boolean lastThatWork(Plan without) {
-        Predicate<Target> mayWork =
-                to -> !to.sorryPage() && !to.verdict().state().fails() && !to.mayStillFail() && !onlyLessBad(to);
+        Predicate<Target> mayWork = to ->
+                !to.sorryPage() && !to.verdict().state().fails() && !to.mayStillFail() && !hasErrorsDuringOutage(to);
         List<RegionId> regions = situation.regions().stream()
                 .filter(region -> !in(region).isEmpty())
                 .filter(region -> new Departures(situation, region, Refused.NOTHING)
@@ -177,8 +177,8 @@ record RemovedCdns(Situation situation, CapacityLimits limits, BiConsumer<Region
         return !regions.isEmpty();
     }
 
-    /** Whether a target has errors during another one's outage. It may count as usable only because that one fails more pages. */
-    private boolean onlyLessBad(Target to) {
+    /** Such a target may count as usable only because the one that is down is worse. The failover decides whether it gets users. */
+    private boolean hasErrorsDuringOutage(Target to) {
         return to.failsPartly()
                 && situation.probed(to.region()).anyMatch(other -> other.unhealthy() && other.heldBp() > 0);
     }

@@ -34,6 +34,9 @@ final class ReturnConditions {
     /** How long a target must be healthy before users return early, because others serve them worse. */
     static final Duration WORSE_AFTER = Duration.ofMinutes(5);
 
+    /** A longer time without a verdict restarts a hold-down. */
+    static final Duration GAP_MAX = Duration.ofMinutes(1);
+
     /** A step that is overdue by this time counts as stuck: it probably has no room, or a rule holds it. */
     private static final Duration STUCK_AFTER = Duration.ofMinutes(5);
 
@@ -59,7 +62,8 @@ final class ReturnConditions {
 
     /** Whether users left the target, and it may get more of them now. */
     boolean mayGrow() {
-        return (target.returning() ? works() && situation.reached(probedEnoughAt()) : over(target.state()) && !slow())
+        return (target.returning() ? works() : over(target.state()) && !slow())
+                && awaitsProbesUntil().isEmpty()
                 && (stepDue() || asksFirst())
                 && !othersBeginSoon()
                 && !reliefUnderWay()
@@ -77,6 +81,24 @@ final class ReturnConditions {
      */
     Instant probedEnoughAt() {
         return probedEnoughAfter(target.verdict().since());
+    }
+
+    /**
+     * Until when a step waits for that. A first step does only if the hold-down began before a gap, in which no controller may have
+     * watched the CDN.
+     */
+    Optional<Instant> awaitsProbesUntil() {
+        Instant usableSince = target.verdict().sameUseSince();
+        Optional<Instant> until = switch (target.state()) {
+            case TargetState.Returning returning -> Optional.of(probedEnoughAt());
+            case TargetState.Away left ->
+                left.cleanSince()
+                        .filter(clean -> clean.isBefore(usableSince)
+                                && target.remembered().afterFault())
+                        .map(clean -> probedEnoughAfter(usableSince));
+            default -> Optional.empty();
+        };
+        return until.filter(end -> !situation.reached(end));
     }
 
     private Instant probedEnoughAfter(Instant start) {
@@ -211,6 +233,16 @@ final class ReturnConditions {
         return clean() ? before.or(() -> Optional.of(situation.now())) : Optional.empty();
     }
 
+    /**
+     * Whether it has no verdict, and that does not restart its hold-down: every start of a controller has a short time without one.
+     * A CDN that has not failed needs no hold-down after a longer time either.
+     */
+    boolean inHarmlessGap(TargetState.Away left) {
+        return target.is(Verdict.State.UNKNOWN)
+                && (!situation.reached(target.verdict().since().plus(GAP_MAX))
+                        || !target.remembered().with(left).afterFault());
+    }
+
     /** Whether its verdict lets users return. */
     boolean healthyEnough() {
         return target.healthy() || slowButNeeded();
@@ -266,17 +298,15 @@ final class ReturnConditions {
     boolean workedLately() {
         Optional<Instant> clean =
                 target.state() instanceof TargetState.Away left ? left.cleanSince() : Optional.empty();
-        boolean fewErrors = target.state() instanceof TargetState.Out
-                && TargetComparison.failsLessThan(TargetComparison.FEW, target.verdict());
-        return (fewErrors && outageLongOver())
-                || clean.map(since -> situation.reached(since.plus(WORSE_AFTER)))
-                        .orElseGet(() -> onlySlow() && outageLongOver());
+        boolean longClean = clean.filter(since -> situation.reached(since.plus(WORSE_AFTER)))
+                .isPresent();
+        boolean longUsable = situation.reached(target.verdict().sameUseSince().plus(WORSE_AFTER));
+        return longClean || (longUsable && ((clean.isEmpty() && onlySlow()) || fewErrorsAfterOutage()));
     }
 
-    /** Whether it has been usable for five minutes, with or without errors. */
-    boolean outageLongOver() {
-        return target.usable()
-                && situation.reached(target.verdict().sameUseSince().plus(WORSE_AFTER));
+    private boolean fewErrorsAfterOutage() {
+        return target.state() instanceof TargetState.Out
+                && TargetComparison.failsLessThan(TargetComparison.FEW, target.verdict());
     }
 
     /** Whether the CDN is slow, but no more requests fail than normal. */
@@ -298,14 +328,14 @@ final class ReturnConditions {
     }
 
     /** Whether an edge with users has errors, but fewer than this, and may take those of a full one. With one answer, all would get them. */
-    boolean takesUsersDespite(double errors) {
+    boolean takesOverflowBelow(double failureRatio) {
         boolean inUse =
                 target.edge() && !target.ending() && (target.in() || target.state() instanceof TargetState.Eased);
         return inUse
                 && !situation.oneAnswer()
                 && target.failsPartly()
-                && TargetComparison.failsLessThan(errors, target.verdict())
-                && SignalGate.errorRatio(target) < errors;
+                && TargetComparison.failsLessThan(failureRatio, target.verdict())
+                && SignalGate.errorRatio(target) < failureRatio;
     }
 
     /** Whether it is an edge that is slow, has no errors, and whose contract continues. */
@@ -379,6 +409,7 @@ final class ReturnConditions {
                 : stepDue() && !reliefUnderWay() ? "" : " and waits for the next step";
         return (target.remembered().afterFault() ? " has completed its hold-down" : " gets its users in steps")
                 + missing
+                + missingProbes()
                 + doubtText();
     }
 
@@ -388,7 +419,7 @@ final class ReturnConditions {
                         .orElseGet(() -> target.healthy()
                                 ? " until its probes pass as often as usual"
                                 : ": " + target.verdict().reason())
-                + (over(eased) ? doubtText() : "");
+                + (over(eased) ? missingProbes() + doubtText() : "");
     }
 
     private static String holdDownEnd(Instant at) {
@@ -399,9 +430,13 @@ final class ReturnConditions {
         if (!works()) {
             return ", waiting until it is healthy and not slow" + whySlow();
         }
-        return situation.reached(probedEnoughAt())
-                ? ""
-                : ", waiting for more probes until " + probedEnoughAt().truncatedTo(ChronoUnit.SECONDS);
+        return missingProbes();
+    }
+
+    private String missingProbes() {
+        return awaitsProbesUntil()
+                .map(until -> ", waiting for more probes until " + until.truncatedTo(ChronoUnit.SECONDS))
+                .orElse("");
     }
 
     private String whySlow() {

@@ -30,9 +30,6 @@ public final class TargetComparison {
     /** Below this failure ratio, a CDN takes users who have no room elsewhere. */
     static final double FEW = 0.10;
 
-    /** Below this failure ratio, a CDN takes users to make room for others who get no page at all. */
-    static final double SOME = 0.25;
-
     /** Latency above this multiple of the baseline is DEGRADED, and stops a return. */
     static final double LATENCY_LIMIT = 1.5;
 
@@ -220,7 +217,7 @@ public final class TargetComparison {
                         > other.evidence().present().ratio();
     }
 
-    /** Whether fewer probes failed in every period. A large fault that has just begun shows only in the short ones. */
+    /** Whether the failure ratio is below this one in every period. A large fault that has just begun shows only in the short ones. */
     static boolean failsLessThan(double ratio, Verdict target) {
         Evidence evidence = target.evidence();
         return target.state().usable()

@@ -93,7 +93,7 @@ public final class TargetMemory {
                     .with(new TargetState.Eased(after, now, relapses.holdDown(failback, now), Optional.empty()));
         }
         return switch (remembered.state()) {
-            case TargetState.In in -> remembered;
+            case TargetState.In in -> keptSmall(target) ? remembered.with(reducedWithoutMove(target)) : remembered;
             case TargetState.Out out ->
                 target.ending() && after == 0
                         ? remembered.with(new TargetState.Eased(0, now, out.holdDown(), Optional.empty()))
@@ -109,6 +109,31 @@ public final class TargetMemory {
         return afterBp(target) == 0
                 || target.returning()
                 || (situation.pinned(target.region()) && afterBp(target) < target.configuredBp());
+    }
+
+    /** No users have moved, so no pause follows. */
+    private TargetState reducedWithoutMove(Target target) {
+        Duration holdDown = target.remembered().relapses().holdDown(failback, now);
+        return new TargetState.Eased(target.heldBp(), now.minus(failback.stepEvery()), holdDown, Optional.empty());
+    }
+
+    /**
+     * Whether a lasting partial fault would move its users, had a pin or an earlier weight not left it so few. That is remembered:
+     * a controller that starts knows nothing of the fault, and would give it all its users at once.
+     */
+    private boolean keptSmall(Target target) {
+        return target.is(Verdict.State.DEGRADED)
+                && situation.reached(target.verdict().since().plus(ReturnConditions.WORSE_AFTER))
+                && target.heldBp() > 0
+                && afterBp(target) == target.heldBp()
+                && target.heldBp() <= target.configuredBp() / 2
+                && !situation.limits().full(target)
+                && !situation.pinned(target.region())
+                && situation
+                        .probed(target.region())
+                        .anyMatch(other -> other.edge()
+                                && other.usable()
+                                && TargetComparison.gains(target.verdict(), other.verdict()));
     }
 
     /** Whether a partial fault is a relapse. A CDN that fails only under load looks healthy as soon as it has no users. */
@@ -228,13 +253,17 @@ public final class TargetMemory {
                 ? out.failingSince().or(() -> Optional.of(verdict.since()))
                 : out.failingSince().filter(any -> !target.usable());
         Duration holdDown = target.remembered().relapses().holdDown(failback, out.since());
-        return new TargetState.Out(out.since(), holdDown, target.returns().cleanSince(out.cleanSince()), failing);
+        return new TargetState.Out(out.since(), holdDown, cleanSince(target, out), failing);
     }
 
     private TargetState.Eased noted(Target target, TargetState.Eased eased) {
-        Optional<Instant> clean =
-                target.ending() ? Optional.empty() : target.returns().cleanSince(eased.cleanSince());
+        Optional<Instant> clean = target.ending() ? Optional.empty() : cleanSince(target, eased);
         return new TargetState.Eased(eased.capBp(), eased.steppedAt(), eased.holdDown(), clean);
+    }
+
+    private static Optional<Instant> cleanSince(Target target, TargetState.Away left) {
+        ReturnConditions returns = target.returns();
+        return returns.inHarmlessGap(left) ? left.cleanSince() : returns.cleanSince(left.cleanSince());
     }
 
     // ---- when the providers hold other shares than the accepted ones

@@ -13,6 +13,8 @@ import dev.trimtab.core.spec.FailbackSpec;
 import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** An edge that has recovered also gets users for other reasons than its return. These moves respect its steps and approvals. */
 class RecoveredEdgeTest {
@@ -40,11 +42,24 @@ class RecoveredEdgeTest {
 
     @Test
     void errors_after_an_outage_that_is_long_over_do_not_delay_a_failover() {
-        hasErrorsAfterItsOutage(0.12);
+        hasErrorsAfterItsOutage(0.05);
         bench.says(B, State.UNHEALTHY, 1);
 
         bench.after(MOMENT);
 
+        assertThat(bench.share(B)).isZero();
+    }
+
+    @Test
+    void users_wait_one_ttl_before_they_go_back_to_many_errors() {
+        hasErrorsAfterItsOutage(0.15);
+        bench.says(B, State.UNHEALTHY, 1);
+
+        bench.after(MOMENT);
+        assertThat(bench.share(A)).isZero();
+        assertThat(bench.because).contains("or have errors");
+
+        bench.after(Duration.ofSeconds(30));
         assertThat(bench.share(B)).isZero();
     }
 
@@ -56,6 +71,57 @@ class RecoveredEdgeTest {
         bench.after(MOMENT);
 
         assertThat(bench.share(A)).isEqualTo(1_000);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"30, 100", "90, 0"})
+    void only_a_long_time_without_a_verdict_restarts_a_hold_down(int gapSeconds, int shareBp) {
+        bench.round();
+        bench.says(A, State.UNHEALTHY, 1);
+        bench.after(MOMENT);
+        bench.says(A, State.HEALTHY, 0);
+        bench.after(Duration.ofMinutes(18));
+        bench.says(A, State.UNKNOWN, 0);
+        bench.after(Duration.ofSeconds(gapSeconds));
+        bench.says(A, State.HEALTHY, 0);
+
+        bench.after(Duration.ofMinutes(4));
+        assertThat(bench.share(A)).as("the gap may hide a fault").isZero();
+
+        bench.after(Duration.ofMinutes(2));
+        assertThat(bench.share(A)).isEqualTo(shareBp);
+    }
+
+    @Test
+    void a_new_edge_needs_no_hold_down_after_a_long_time_without_a_verdict() {
+        bench.round();
+        bench.edge(C, 50);
+        bench.says(C, State.HEALTHY, 0);
+        bench.unpublished = true;
+        bench.after(MOMENT);
+        bench.says(C, State.UNKNOWN, 0);
+        bench.after(STEP);
+        bench.says(C, State.HEALTHY, 0);
+        bench.unpublished = false;
+
+        bench.after(MOMENT);
+
+        assertThat(bench.share(C)).isEqualTo(100);
+    }
+
+    @Test
+    void an_edge_that_failed_partly_with_a_small_share_needs_a_hold_down_for_a_large_one() {
+        bench.weights.put(A, 2);
+        bench.round();
+        int small = bench.share(A);
+        bench.weights.put(A, 70);
+        bench.says(A, State.DEGRADED, 0.15);
+        bench.after(STEP);
+        bench.says(A, State.HEALTHY, 0);
+
+        bench.after(STEP);
+
+        assertThat(bench.share(A)).isEqualTo(small);
     }
 
     private void hasErrorsAfterItsOutage(double errors) {

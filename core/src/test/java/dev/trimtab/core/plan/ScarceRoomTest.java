@@ -15,6 +15,8 @@ import dev.trimtab.builder.Specs;
 import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.name.Shares;
+import dev.trimtab.core.safety.Decision;
+import dev.trimtab.core.spec.Automation;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -70,8 +72,10 @@ class ScarceRoomTest {
         two.after(Duration.ofMinutes(30));
         two.says(AF, A, UNHEALTHY, outage);
 
-        two.after(MOMENT);
+        two.after(Duration.ofMinutes(4));
+        assertThat(two.share(AF, A)).as("a short outage is not worth it").isEqualTo(7_000);
 
+        two.after(Duration.ofMinutes(1));
         assertThat(two.share(AF, A)).isEqualTo(stayBp);
     }
 
@@ -86,10 +90,28 @@ class ScarceRoomTest {
 
         assertThat(two.share(AF, A)).isPositive();
         assertThat(two.share(EU, A)).isEqualTo(Shares.WHOLE);
-        assertThat(two.reasons).contains("a partial move waits until users have left a failing target");
+        assertThat(two.reasons).contains("failovers come first: present load of origin");
 
         two.after(Duration.ofMinutes(20));
         assertThat(two.share(EU, A)).isLessThan(Shares.WHOLE);
+    }
+
+    @Test
+    void a_partial_move_uses_a_cdn_that_no_failover_waits_for() {
+        two.edge(C, 30);
+        two.cdn(Specs.edge(B).maxShareBp(5_000));
+        two.says(C, HEALTHY, 0);
+        two.says(ORIGIN, UNKNOWN, 0);
+        two.round();
+        List.of(A, C).forEach(cdn -> two.says(EU, cdn, UNHEALTHY, 1));
+        two.after(Duration.ofMinutes(5));
+        int before = two.share(AF, A);
+        two.says(AF, A, DEGRADED, 0.15);
+
+        two.after(MOMENT);
+
+        assertThat(two.share(EU, A)).isPositive();
+        assertThat(two.share(AF, A)).isLessThanOrEqualTo(before - 1_000);
     }
 
     @Test
@@ -101,6 +123,19 @@ class ScarceRoomTest {
         one.after(MOMENT);
 
         assertThat(one.share(B)).isEqualTo(100);
+    }
+
+    @Test
+    void the_reason_of_an_offer_names_the_share_that_is_offered() {
+        coldStandbys(one, B);
+        one.name.automation(Automation.RECOMMEND);
+        one.says(A, UNHEALTHY, 1);
+
+        Decision offer = one.offered();
+
+        int keeps = offer.wanted().orElseThrow().in(RegionId.DEFAULT).of(A);
+        assertThat(keeps).isEqualTo(9_000);
+        assertThat(offer.because()).contains("a keeps 90 %");
     }
 
     @Test

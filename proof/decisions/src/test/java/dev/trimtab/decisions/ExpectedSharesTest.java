@@ -958,6 +958,45 @@ class ExpectedSharesTest {
     }
 
     @Test
+    void an_approved_failover_is_written_after_test_writes_have_failed() {
+        assertThat(lastShares("""
+                edge a weight=70
+                edge b weight=30
+                0s automation recommend
+                2m fail a 100% *
+                2m10s api dns1 fails
+                3m approve
+                7m api dns1 works
+                end 10m
+                """)).containsOnlyKeys("b");
+    }
+
+    @Test
+    void a_withdrawn_failover_needs_an_approval_once_automation_is_switched_off() {
+        assertThat(lastShares("""
+                edge a weight=70
+                edge b weight=30
+                1m50s api dns1 fails
+                2m fail a 100% *
+                4m automation recommend
+                9m api dns1 works
+                end 12m
+                """)).containsOnlyKeys("a", "b");
+    }
+
+    @Test
+    void a_limited_cdn_takes_the_users_of_an_ending_one_whom_a_rule_keeps_off_the_others() {
+        assertThat(lastShares("""
+                settings fast
+                edge a weight=40
+                edge b weight=30 capacity=90%
+                edge c weight=30 atMost=35%
+                1m ending a
+                end 4m
+                """)).isEqualTo(Map.of("b", 6_500, "c", 3_500));
+    }
+
+    @Test
     void an_approved_failover_does_not_pass_a_freeze_with_a_drain() {
         assertThat(lastShares("""
                 edge a weight=10
