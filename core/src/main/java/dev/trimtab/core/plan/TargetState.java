@@ -53,7 +53,7 @@ public sealed interface TargetState {
      *
      * @param since when it failed
      * @param holdDown how long it must be healthy before users return
-     * @param cleanSince since when it has been healthy; reset by every other verdict, without doubling the hold-down
+     * @param cleanSince since when it has been healthy; errors or a long time without a verdict reset it, without doubling the hold-down
      * @param failingSince when its present fault began; empty once it is usable. Verdicts begin anew when a
      *     controller starts, and {@code since} outlasts a recovery
      */
@@ -85,7 +85,7 @@ public sealed interface TargetState {
      * @param capBp present maximum share
      * @param steppedAt when this maximum was set
      * @param holdDown how long it must be healthy before users return
-     * @param cleanSince since when it has been healthy; reset by every other verdict
+     * @param cleanSince since when it has been healthy; errors or a long time without a verdict reset it
      */
     record Eased(int capBp, Instant steppedAt, Duration holdDown, Optional<Instant> cleanSince) implements Away {
         @Override
