@@ -128,8 +128,8 @@ public final class NameHealth {
     }
 
     /**
-     * Vantages of other regions can complete a quorum or show an outage. They cannot outvote the region's own, which may stand for
-     * most of the users.
+     * Vantages of other regions can complete a quorum or show an outage. They cannot overrule the region's own vantages, because
+     * most users may be near those.
      */
     private static TargetEvaluation ownOrAll(TargetEvaluation own, TargetEvaluation withOthers) {
         boolean outage = withOthers.state() == Verdict.State.UNHEALTHY && own.state() != Verdict.State.UNHEALTHY;

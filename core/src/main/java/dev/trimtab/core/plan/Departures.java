@@ -39,7 +39,7 @@ final class Departures {
     /** For so long after an origin has recovered, edges may still answer with its errors from their caches. */
     private static final Duration ERRORS_CACHED = Duration.ofMinutes(1);
 
-    /** From then on, others take errors to make room. For a shorter outage, these would cost more: they last until users return. */
+    /** After this, users move to a CDN with errors to make room. A shorter outage is not worth it: they stay there until their return. */
     private static final Duration LONG_OUTAGE = Duration.ofMinutes(5);
 
     private static final double FAILURES_MAX_IN_LONG_OUTAGE = 0.25;

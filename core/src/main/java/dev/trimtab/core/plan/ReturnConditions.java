@@ -84,8 +84,8 @@ final class ReturnConditions {
     }
 
     /**
-     * Until when a step waits for that. A first step does only if the hold-down began before a gap, in which no controller may have
-     * watched the CDN.
+     * Until when the next step waits for more probes. A first step waits only after a restart or a gap in the reports during the
+     * hold-down, because the CDN may have failed unseen.
      */
     Optional<Instant> awaitsProbesUntil() {
         Instant usableSince = target.verdict().sameUseSince();
