@@ -35,6 +35,11 @@ final class Allocation {
      * @param to where they may go: the first group that has room, divided by weight
      */
     record Users(RegionId region, Optional<CdnId> from, int bp, List<List<CdnId>> to) {
+        /** The target that they leave. */
+        Target source(Situation situation) {
+            return situation.target(region, from.orElseThrow());
+        }
+
         private Users left(int rest) {
             return new Users(region, from, rest, to);
         }
@@ -190,9 +195,9 @@ final class Allocation {
     }
 
     private Priority priority(Users users, List<Users> all) {
-        Target from = source(users);
+        Target from = users.source(situation);
         boolean othersGetNothing = all.stream()
-                .map(this::source)
+                .map(others -> others.source(situation))
                 .anyMatch(other -> !other.cdn().equals(from.cdn()) && other.servesNothing());
         if (!from.unhealthy() || !othersGetNothing) {
             return Priority.NORMAL;
@@ -201,10 +206,6 @@ final class Allocation {
             return Priority.LAST;
         }
         return from.warmsUp() && !limits.ofOrigins().isEmpty() ? Priority.FIRST : Priority.NORMAL;
-    }
-
-    private Target source(Users users) {
-        return situation.target(users.region(), users.from().orElseThrow());
     }
 
     /**
@@ -277,7 +278,7 @@ final class Allocation {
         }
         Allocation more = new Allocation(situation, limits.duringOutage(), use, shares);
         more.move(waiting.stream()
-                .filter(users -> source(users).unhealthyEdge())
+                .filter(users -> users.source(situation).unhealthyEdge())
                 .map(this::toWarmEdges)
                 .toList());
         shares.putAll(more.shares);

@@ -25,7 +25,7 @@ record CacheWarming(Situation situation, CapacityLimits limits, Plan base, List<
         Plan plan = base;
         for (Allocation.Users users : waiting) {
             RegionId region = users.region();
-            Target from = situation.target(region, users.from().orElseThrow());
+            Target from = users.source(situation);
             boolean dead = why == Why.FAILOVER && from.unhealthyEdge();
             for (CdnId cold : users.to().stream().flatMap(List::stream).toList()) {
                 Target to = situation.target(region, cold);

@@ -85,7 +85,7 @@ final class GoalMoves {
     CapacityLimits cappedAtFinalShares(CapacityLimits room, List<Allocation.Users> leaving) {
         CapacityLimits all = room;
         for (Allocation.Users users : leaving) {
-            Target from = situation.target(users.region(), users.from().orElseThrow());
+            Target from = users.source(situation);
             if (!from.ending() || from.lastDayBegun() || !from.healthy() || situation.oneAnswer()) {
                 return room;
             }
@@ -627,25 +627,21 @@ final class GoalMoves {
         return fit.by().filter(by -> base.moved(whole) * fit.part() < MORE_BP);
     }
 
-    /** The limits that keep users on a failing target or a sorry page. */
-    List<CapacityLimits.Limit> awaitedByFailovers(Plan base) {
-        Allocation failover = new Allocation(situation.after(base), limits, base);
-        return failover.move(leaving(situation.after(base), Departures::failovers))
-                        .isEmpty()
-                ? List.of()
-                : failover.reached();
+    /** The users whom a plan would leave on failing targets and sorry pages after a failover, and the limits that keep them there. */
+    record Stuck(int bp, List<CapacityLimits.Limit> limits) {}
+
+    Stuck stuck(Plan plan) {
+        Situation then = situation.after(plan);
+        Allocation failover = new Allocation(then, limits, plan);
+        int bp = Allocation.sum(failover.move(leaving(then, Departures::failovers)));
+        return new Stuck(bp, bp == 0 ? List.of() : failover.reached());
     }
 
     /** Whether a step loads such a limit, without letting clearly more of these users leave. */
     private boolean takesAwaitedRoom(Plan base, Plan step) {
-        return awaitedByFailovers(base).stream()
-                        .anyMatch(limit -> limit.load(step) > limit.load(base) + CapacityLimits.ROUNDING_BP)
-                && stayingBp(step) > stayingBp(base) - MORE_BP;
-    }
-
-    private int stayingBp(Plan plan) {
-        Situation then = situation.after(plan);
-        return Allocation.sum(new Allocation(then, limits, plan).move(leaving(then, Departures::failovers)));
+        Stuck now = stuck(base);
+        return now.limits().stream().anyMatch(limit -> limit.load(step) > limit.load(base) + CapacityLimits.ROUNDING_BP)
+                && stuck(step).bp() > now.bp() - MORE_BP;
     }
 
     /** The users who should leave and have targets to go to. */

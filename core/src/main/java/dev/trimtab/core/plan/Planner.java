@@ -384,16 +384,12 @@ public final class Planner {
             if (users.to().isEmpty()) {
                 continue;
             }
-            CdnId from = users.from().orElseThrow();
+            Target from = users.source(situation);
             int moved = base.in(region).movedTo(allocation.shares(region));
-            boolean waits = tooSmall(why, situation.target(region, from), moved, allocation);
+            boolean waits = tooSmall(why, from, moved, allocation);
             note(
                     region,
-                    from + " keeps "
-                            + situation
-                                    .target(region, from)
-                                    .shareInWords(
-                                            (waits ? base : plan).in(region).of(from))
+                    from + " keeps " + from.shareInWords(from.shareIn(waits ? base : plan))
                             + (why == Why.RELIEF
                                     ? ": no other target may take more ("
                                     : ": no other target has capacity for it (")
@@ -409,7 +405,7 @@ public final class Planner {
     /** The limits for partial moves. They get no room that a failover waits for. */
     private CapacityLimits forRelief(Plan base, List<Allocation.Users> leaving, Refused refused) {
         CapacityLimits room =
-                Departures.withStepsInHoldDown(situation, limits).reserving(towardsGoal.awaitedByFailovers(base), base);
+                Departures.withStepsInHoldDown(situation, limits).reserving(towardsGoal.stuck(base).limits(), base);
         // A rule may keep users of an ending CDN from their final shares.
         return refused.equals(Refused.NOTHING) ? towardsGoal.cappedAtFinalShares(room, leaving) : room;
     }
@@ -422,8 +418,7 @@ public final class Planner {
         boolean minor = why == Why.RELIEF
                 && !situation.oneAnswer()
                 && leaving.stream()
-                        .map(users ->
-                                situation.target(users.region(), users.from().orElseThrow()))
+                        .map(users -> users.source(situation))
                         .allMatch(from -> !from.lastDayBegun() && (!from.failsPartly() || relievesFullEdge(from)));
         return minor ? CapacityLimits.Use.WITH_RESERVE : situation.use();
     }
@@ -445,7 +440,7 @@ public final class Planner {
             return;
         }
         for (Allocation.Users users : leaving) {
-            Target from = situation.target(users.region(), users.from().orElseThrow());
+            Target from = users.source(situation);
             int lost = from.heldBp() - from.shareIn(plan);
             if (lost >= Math.min(MOVE_MIN_BP, from.heldBp())) {
                 String reason =
