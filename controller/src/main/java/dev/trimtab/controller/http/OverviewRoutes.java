@@ -160,17 +160,16 @@ final class OverviewRoutes {
     private Survey survey(RoundView round, StoreState store, Instant now) {
         Impacts impacts = new Impacts(round);
         StatusSummary summary = StatusSummary.of(round, impacts, ports.lastingEvents(), store, access.troubles(), now);
-        JsonObject overview = StatusJson.withConnections(
-                StatusJson.overview(
-                                round,
-                                impacts,
-                                summary,
-                                store,
-                                ports.evidence().samples().get(),
-                                now)
-                        .put("cannotSteer", cannotSteer(round, now)),
-                ports.metrics().reportsRefused(),
-                ports.vantageInfo());
+        Stream<ApiJson> vantages = StatusJson.vantages(round, ports.metrics().reportsRefused(), ports.vantageInfo());
+        JsonObject overview = StatusJson.overview(
+                        round,
+                        impacts,
+                        summary,
+                        store,
+                        ports.evidence().samples().get(),
+                        vantages,
+                        now)
+                .put("cannotSteer", cannotSteer(round, now));
         Set<SteeredName> troubled = new HashSet<>();
         summary.problems().forEach(problem -> troubled.addAll(problem.affected().names()));
         Map<SteeredName, Integer> errorsBp = ActiveProblems.errorsBp(round, impacts, now);

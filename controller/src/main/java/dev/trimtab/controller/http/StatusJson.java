@@ -17,7 +17,6 @@ import dev.trimtab.operations.status.Impacts;
 import dev.trimtab.operations.status.UnreadyTarget;
 import dev.trimtab.operations.status.UnrehearsedProviders;
 import dev.trimtab.store.StoreState;
-import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.time.Instant;
@@ -26,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.stream.Stream;
 
 /** The whole installation in answers of the API. {@link NameJson} has single names. */
 final class StatusJson {
@@ -42,6 +42,7 @@ final class StatusJson {
             StatusSummary summary,
             StoreState store,
             Map<TargetId, List<TargetSample>> samples,
+            Stream<ApiJson> vantages,
             Instant now) {
         return new ApiJson()
                 .put("asOf", view.at())
@@ -56,7 +57,7 @@ final class StatusJson {
                 .put("leader", leader(view))
                 .put("store", store)
                 .put("configDigest", view.spec().digest())
-                .put("vantages", view.vantages().values().stream().map(vantage -> vantage(view, vantage)))
+                .put("vantages", vantages)
                 .put("levers", view.testWrites().entrySet().stream().map(StatusJson::testWrites))
                 .put("providers", view.spec().providers().entrySet().stream().map(one -> provider(view, one)))
                 .put("orphans", view.orphans())
@@ -78,15 +79,31 @@ final class StatusJson {
         return json;
     }
 
-    private static ApiJson vantage(RoundView view, RoundView.VantageView vantage) {
-        return new ApiJson()
-                .put("vantage", vantage.id())
-                .put("network", vantage.network())
-                .put("region", region(view, vantage))
-                .put("fresh", vantage.fresh())
-                .put("reportAgeMs", vantage.reportAge())
-                .put("observations", vantage.observations())
-                .put("muted", vantage.muted());
+    /** @param refused the numbers of refused reports, by vantage and cause */
+    static Stream<ApiJson> vantages(
+            RoundView view, SortedMap<String, SortedMap<String, Long>> refused, ApiPorts.VantageInfo info) {
+        SortedMap<VantageId, Duration> offsets = info.clockOffsets().get();
+        SortedMap<VantageId, Double> disagreement = info.disagreement().get();
+        SortedMap<VantageId, String> addresses = info.addresses().get();
+        SortedMap<VantageId, VantageSpec> declared = info.declared().get();
+        return view.vantages().values().stream().map(vantage -> {
+            VantageId id = vantage.id();
+            return new ApiJson()
+                    .put("vantage", id)
+                    .put("network", vantage.network())
+                    .put("region", region(view, vantage))
+                    .put("fresh", vantage.fresh())
+                    .put("reportAgeMs", vantage.reportAge())
+                    .put("observations", vantage.observations())
+                    .put("muted", vantage.muted())
+                    .put("refused", refused.getOrDefault(id.value(), Collections.emptySortedMap()))
+                    .put("clockAheadMs", offsets.get(id))
+                    .put("disagreement", disagreement.get(id))
+                    .put("address", addresses.get(id))
+                    .put(
+                            "declaredNetwork",
+                            Optional.ofNullable(declared.get(id)).map(VantageSpec::network));
+        });
     }
 
     static RegionId region(RoundView view, RoundView.VantageView vantage) {
@@ -109,28 +126,5 @@ final class StatusJson {
                 .put("zone", provider.getValue().zone())
                 .put("steers", UnrehearsedProviders.steers(view, provider.getKey()))
                 .put("rehearsed", UnrehearsedProviders.rehearsed(provider.getValue()));
-    }
-
-    /** Adds refused reports, clock offset, disagreement and addresses to each vantage of an overview. */
-    static JsonObject withConnections(
-            JsonObject overview, SortedMap<String, SortedMap<String, Long>> refused, ApiPorts.VantageInfo vantageInfo) {
-        SortedMap<VantageId, Duration> offsets = vantageInfo.clockOffsets().get();
-        SortedMap<VantageId, Double> disagreement = vantageInfo.disagreement().get();
-        SortedMap<VantageId, String> addresses = vantageInfo.addresses().get();
-        SortedMap<VantageId, VantageSpec> declared = vantageInfo.declared().get();
-        JsonArray vantages = overview.getJsonArray("vantages");
-        for (int i = 0; i < vantages.size(); i++) {
-            VantageId id = new VantageId(vantages.getJsonObject(i).getString("vantage"));
-            ApiJson connection = new ApiJson()
-                    .put("refused", refused.getOrDefault(id.value(), Collections.emptySortedMap()))
-                    .put("clockAheadMs", offsets.get(id))
-                    .put("disagreement", disagreement.get(id))
-                    .put("address", addresses.get(id))
-                    .put(
-                            "declaredNetwork",
-                            Optional.ofNullable(declared.get(id)).map(VantageSpec::network));
-            vantages.getJsonObject(i).mergeIn(connection.json());
-        }
-        return overview;
     }
 }

@@ -434,7 +434,8 @@ public final class Rounds {
                 .values()
                 .forEach(name -> names.add(
                         NameJson.brief(name, ActiveProblems.errorsBp(view, NOW)).json()));
-        return StatusJson.overview(view, new Impacts(view), summary(view), STORE, Map.of(), NOW)
+        var vantages = StatusJson.vantages(view, new TreeMap<>(), ApiPorts.VantageInfo.UNKNOWN);
+        return StatusJson.overview(view, new Impacts(view), summary(view), STORE, Map.of(), vantages, NOW)
                 .put("names", names);
     }
 }
