@@ -7,7 +7,8 @@ import java.util.Optional;
 
 /**
  * The parts of the API's answers that the console shows, with the field names of the contract. {@code AnswersTest} compares both.
- * A missing text, list or map is empty.
+ * A missing text, list or map is empty. The controller does not write these records: it writes its own closed types, and the console
+ * must also read the words and variants of a later version.
  */
 public final class Answers {
     private Answers() {}
