@@ -146,7 +146,7 @@ final class GoalMoves {
                 || !situation.signals().equals(LoadSignals.NONE);
         List<CapacityLimits.Limit> fullEdges =
                 exceeded.stream().filter(limit -> !limit.origin()).toList();
-        Predicate<Plan> worthAWrite = plan -> !(limited && situation.justChanged(Why.REBALANCE))
+        Predicate<Plan> worthAWrite = plan -> !(limited && situation.changedWithin(Situation.MORE_AFTER, Why.REBALANCE))
                 && (excess(fullEdges, same) - excess(fullEdges, plan) >= OVERLOAD_MIN
                         || same.shares().keySet().stream()
                                 .anyMatch(region -> !small(region, same.in(region), plan.in(region), limited)));

@@ -7,6 +7,7 @@ import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.name.Shares;
 import dev.trimtab.core.spec.Automation;
 import dev.trimtab.core.spec.SafetyRuleSpec;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -28,8 +29,11 @@ import java.util.stream.Stream;
  * another. The same situation always gives the same proposal.
  */
 public final class Planner {
-    /** A part of this size does not wait. */
+    /** A part of this size waits only for {@link #LARGE_AFTER}. */
     private static final int LARGE_BP = 2_000;
+
+    /** A cache that many users fill makes room for more of them every second. That must not cause a write each time. */
+    private static final Duration LARGE_AFTER = Duration.ofSeconds(10);
 
     /** Smaller moves wait. */
     private static final int MOVE_MIN_BP = 100;
@@ -394,7 +398,7 @@ public final class Planner {
                                     ? ": no other target may take more ("
                                     : ": no other target has capacity for it (")
                             + allocation.fullIn(region) + ")"
-                            + (waits && moved > 0 ? ", and a small part waits for a later DNS change" : ""));
+                            + (waits && moved > 0 ? ", and a part waits for a later DNS change" : ""));
             if (waits) {
                 early.add(region);
             }
@@ -506,9 +510,8 @@ public final class Planner {
                 || (from.state() instanceof TargetState.Out && !newFault)
                 || from.state() instanceof TargetState.Drained;
         return movedBp < MOVE_MIN_BP
-                || (movedBp < LARGE_BP
-                        && continues
-                        && situation.justChanged(why)
+                || (continues
+                        && situation.changedWithin(movedBp < LARGE_BP ? Situation.MORE_AFTER : LARGE_AFTER, why)
                         && allocation.roomMayGrow(from.region()));
     }
 

@@ -99,8 +99,8 @@ public record Situation(
      * Whether the published plan is so new that the next part of a limited move waits, so that the move needs few writes. It does
      * not wait after a step of a return, and automation does not wait after an operator's change.
      */
-    boolean justChanged(Why next) {
-        return changed.filter(last -> now.isBefore(last.at().plus(MORE_AFTER))
+    boolean changedWithin(Duration pause, Why next) {
+        return changed.filter(last -> now.isBefore(last.at().plus(pause))
                         && last.at().isBefore(now)
                         && last.move() != Move.RETURN
                         && (last.move() != Move.OPERATOR || next == Why.OPERATOR))
