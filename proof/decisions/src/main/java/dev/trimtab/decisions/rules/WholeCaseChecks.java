@@ -233,11 +233,12 @@ final class WholeCaseChecks {
         }
     }
 
-    /** Whether users of a removed CDN had to go with a failover, and no working edge has room left for them. */
+    /** Whether users of a removed CDN had to go with a failover or a drain, and no working edge has room left for them. */
     private static boolean removedWithoutRoom(Situation now, String region) {
-        boolean failover =
-                now.regions().stream().anyMatch(any -> now.losers(any).stream().anyMatch(cdn -> now.dead(any, cdn, 0)));
-        return failover
+        boolean urgent = now.regions().stream()
+                .anyMatch(any ->
+                        now.losers(any).stream().anyMatch(cdn -> now.dead(any, cdn, 0) || now.drained(any, cdn, 0)));
+        return urgent
                 && now.losers(region).stream()
                         .anyMatch(cdn -> now.configuration().cdn(cdn).isEmpty())
                 && now.all(Cdn.Kind.EDGE).stream()
