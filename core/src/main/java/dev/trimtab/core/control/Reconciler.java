@@ -15,6 +15,7 @@ import dev.trimtab.core.plan.Situation;
 import dev.trimtab.core.plan.TargetMemory;
 import dev.trimtab.core.plan.TargetState;
 import dev.trimtab.core.plan.TargetStates;
+import dev.trimtab.core.plan.Why;
 import dev.trimtab.core.port.PlanStore;
 import dev.trimtab.core.records.DriftDecision;
 import dev.trimtab.core.records.Publication;
@@ -40,6 +41,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -195,8 +197,13 @@ public final class Reconciler {
         if (situation.gates().isEmpty()) {
             return Collections.emptySortedSet();
         }
-        boolean more = automated(situation.name(), situation.interventions());
-        return Planner.originsToOpen(situation, more, more ? allowedWithOpenGates(asked, outcome) : Optional.empty());
+        NameSpec name = situation.name();
+        if (automated(name, situation.interventions())) {
+            return Planner.originsToOpen(situation, Set.of(Why.values()), allowedWithOpenGates(asked, outcome));
+        }
+        boolean commands =
+                name.steered() && !Decider.frozen(name, Optional.empty(), Move.OPERATOR, situation.interventions());
+        return Planner.originsToOpen(situation, commands ? Set.of(Why.OPERATOR) : Set.of(), Optional.empty());
     }
 
     /** Users whom a custom rule keeps off an edge may need the origin. The planner alone does not see that. */
@@ -311,7 +318,7 @@ public final class Reconciler {
     private static DesiredRecords desired(Candidate candidate, NameState state, Publication publication) {
         StepInput input = candidate.input();
         UnverifiedTargets targets = UnverifiedTargets.of(input.spec(), input.name(), input.verdicts());
-        boolean byOperator = byOperator(input, publication);
+        boolean byOperator = byOperator(input, state, publication);
         boolean mayArriveLate = input.now().isBefore(publication.at().plus(Synchronizer.LATE_MAX));
         return new DesiredRecords(
                 input.name(),
@@ -328,10 +335,19 @@ public final class Reconciler {
                 state.memory().targetStates().allIn() && targets.noneFails() && !mayArriveLate);
     }
 
-    /** Whether the plan follows an operator's drain or pin that is still in force. */
-    private static boolean byOperator(StepInput input, Publication publication) {
-        return publication.move() == Move.OPERATOR
-                && input.interventions().changeSharesOf(input.name().name());
+    /**
+     * Whether the plan follows an operator's drain or pin that is still in force. A command that finds its shares planned already
+     * makes no plan of its own. So an automatic plan counts, too, if automation can no longer write it and commands ask for the same.
+     */
+    private static boolean byOperator(StepInput input, NameState state, Publication publication) {
+        if (!input.interventions().changeSharesOf(input.name().name())) {
+            return false;
+        }
+        Instant stale = input.now().minus(input.name().detect().staleAfter());
+        boolean reports =
+                input.context().evidenceAt().filter(at -> !at.isBefore(stale)).isPresent();
+        boolean stopped = !reports || !automated(input.name(), input.interventions());
+        return publication.move() == Move.OPERATOR || (stopped && WaitingPlan.commandsAskFor(state, input));
     }
 
     /** What lease, mode, releases and freezes allow for the name. */

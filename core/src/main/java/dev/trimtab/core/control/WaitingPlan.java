@@ -19,12 +19,14 @@ import dev.trimtab.core.sync.SyncStatus;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * An accepted plan that no provider has taken yet. It is written later only if it would still be decided: each step decides again
- * from the shares that are served. Otherwise the plan is withdrawn, and the name goes on as if it had never been accepted.
+ * An accepted plan that providers have not taken yet. If none has, it is written later only if it would still be decided: each
+ * step decides again from the shares that are served. Otherwise the plan is withdrawn, and the name goes on as if it had never
+ * been accepted.
  */
 final class WaitingPlan {
     /** Plans for a failover, an operator and a relief may wait together, each on top of the one before. */
@@ -40,10 +42,7 @@ final class WaitingPlan {
             return state;
         }
         Publication accepted = memory.publication().orElseThrow();
-        RecordSet held = newest.get().held().orElseThrow();
-        TreeMap<RegionId, Shares> shares = new TreeMap<>(accepted.plan().shares());
-        shares.replaceAll((region, any) -> held.shares(region));
-        Plan served = new Plan(held.name(), shares, accepted.plan().reasons());
+        Plan served = served(newest.get().held().orElseThrow(), accepted.plan());
         if (accepted.plan().roundsTo(served)) {
             return state;
         }
@@ -165,6 +164,32 @@ final class WaitingPlan {
                     input.situation(memory).with(outcome.situation().interventions());
             return memory.with(written, TargetMemory.after(unchanged, Optional.empty()));
         }));
+    }
+
+    /** Whether some providers lack the published plan, and drains and pins would make all of its moves at each of them. */
+    static boolean commandsAskFor(NameState state, StepInput input) {
+        PlanStore.Memory memory = state.memory();
+        Publication accepted = memory.publication().orElseThrow();
+        List<Plan> older = input.records().statuses().values().stream()
+                .filter(status -> status.generation().compareTo(accepted.generation()) < 0)
+                .flatMap(status -> status.held().stream())
+                .map(held -> served(held, accepted.plan()))
+                .toList();
+        return !older.isEmpty()
+                && older.stream().allMatch(served -> {
+                    NameState there = state.with(estimatedWithout(memory, served, accepted.at(), input));
+                    Decision next = Reconciler.step(there, input.aloneWithApproval(accepted.plan()))
+                            .decision();
+                    return next.writes()
+                            && next.move() == Move.OPERATOR
+                            && accepted.plan().between(served, next.wanted().orElseThrow());
+                });
+    }
+
+    private static Plan served(RecordSet held, Plan accepted) {
+        TreeMap<RegionId, Shares> shares = new TreeMap<>(accepted.shares());
+        shares.replaceAll((region, any) -> held.shares(region));
+        return new Plan(held.name(), shares, accepted.reasons());
     }
 
     /** Whether the plan with this digest waits. If it is withdrawn because providers fail, it will be offered again. */

@@ -16,6 +16,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
@@ -215,15 +216,33 @@ final class Allocation {
      * @param others where users of a full target may go
      */
     List<Users> moveWithRoom(List<Users> all, Function<Target, List<List<CdnId>>> others) {
+        return moveWithRoom(all, others, UnaryOperator.identity());
+    }
+
+    /** Like {@link #moveWithRoom}, but only users who have just arrived at a full target make room. So nobody else moves. */
+    List<Users> moveAlone(List<Users> all, Function<Target, List<List<CdnId>>> others) {
+        return moveWithRoom(
+                all,
+                others,
+                users -> users.left(
+                        Math.max(0, users.bp() - users.source(situation).heldBp())));
+    }
+
+    /** @param movable those of a target's users who may make room */
+    private List<Users> moveWithRoom(
+            List<Users> all, Function<Target, List<List<CdnId>>> others, UnaryOperator<Users> movable) {
         List<Users> left = move(all);
         if (!situation.oneAnswer()) {
             for (CapacityLimits.Limit limit : List.copyOf(full)) {
                 Stream<Target> own = situation.regions().stream()
                         .filter(limit.regions()::contains)
                         .map(region -> situation.target(region, limit.cdn()));
-                left = makeRoom(left, limit, own.map(from -> usersOf(from, others.apply(from))));
+                left = makeRoom(
+                        left,
+                        limit,
+                        own.map(from -> usersOf(from, others.apply(from))).map(movable));
                 if (limit.origin() && !left.isEmpty()) {
-                    left = makeRoom(left, limit, toBetterCaches(limit, others));
+                    left = makeRoom(left, limit, toBetterCaches(limit, others).map(movable));
                 }
             }
         }

@@ -344,10 +344,18 @@ final class Departures {
                         from.heldBp(),
                         ranked(to -> !to.sorryPage()
                                 && !worseForDrained(to, from)
-                                && !awaitsVerdict(drain, to)
+                                && !awaitsVerdict(drain, from, to)
+                                && (drain.overridesLiveEdge() || !bringsManyErrors(from, to))
                                 && !badDetour(from, to)),
                         () -> Optional.of(from + " is drained, but keeps " + from.shareInWords(from.heldBp())
                                 + ": no other target may take users"))));
+    }
+
+    /** Whether users would go from a working target to one with many errors. The drain would keep them there when it is UNHEALTHY again. */
+    private static boolean bringsManyErrors(Target from, Target to) {
+        return to.hasManyErrors()
+                && !from.hasManyErrors()
+                && !from.verdict().state().fails();
     }
 
     /** If a rule keeps users off a target, a drain is held instead of sending them to the origin or to a doubtful edge. */
@@ -376,12 +384,12 @@ final class Departures {
 
     /**
      * Whether a drain waits for the verdict on a target. One that has been UNKNOWN only since the drain began may be new, or its
-     * fault may be the reason why the users are still here. One that failed when it last had a verdict needs an override.
+     * fault may be the reason why the users are still here. One that failed when it last had a verdict needs an override, unless both did.
      */
-    private static boolean awaitsVerdict(Intervention.Drain drain, Target to) {
+    private static boolean awaitsVerdict(Intervention.Drain drain, Target from, Target to) {
         return (to.is(Verdict.State.UNKNOWN)
                         && to.verdict().since().isAfter(drain.claim().since()))
-                || (to.mayStillFail() && !drain.overridesLiveEdge());
+                || (to.mayStillFail() && !from.mayStillFail() && !drain.overridesLiveEdge());
     }
 
     // ---- full targets

@@ -173,15 +173,15 @@ public final class Planner {
     /**
      * Origins behind gates that have users, or would get some.
      *
-     * @param more whether the name may get other shares
+     * @param writable the reasons for which the name may get other shares
      * @param allowed what custom rules would allow if the gates were open
      */
-    public static SortedSet<CdnId> originsToOpen(Situation situation, boolean more, Optional<Plan> allowed) {
+    public static SortedSet<CdnId> originsToOpen(Situation situation, Set<Why> writable, Optional<Plan> allowed) {
         TreeSet<CdnId> used = new TreeSet<>();
         if (situation.current().isPresent()) {
             Planner planner = new Planner(situation.withOpenGates());
             Plan plan = Stream.of(Why.FAILOVER, Why.OPERATOR, Why.REBALANCE)
-                    .filter(why -> more)
+                    .filter(writable::contains)
                     .flatMap(why -> planner.propose(why, Refused.NOTHING).stream())
                     .map(Proposal::plan)
                     .findFirst()
@@ -192,7 +192,7 @@ public final class Planner {
                     .filter(target -> Stream.concat(Stream.of(plan), allowed.stream())
                                     .flatMap(one -> one.shares().values().stream())
                                     .anyMatch(shares -> shares.of(target.cdn()) > 0)
-                            || (more && keepsOpening(situation, target)))
+                            || (writable.contains(Why.RELIEF) && keepsOpening(situation, target)))
                     .forEach(target -> used.add(target.cdn()));
         }
         return used;
@@ -249,6 +249,11 @@ public final class Planner {
             case RETURN -> towardsGoal.returned(refused);
         };
         return split.isPresent() ? proposed.map(split.get()::fromPublishedShares) : proposed;
+    }
+
+    /** The shares from which moves start: the published ones, after the users of removed CDNs have left. */
+    public Plan base() {
+        return removed.emptied(Refused.NOTHING);
     }
 
     /** What limits the last proposal, or why there is none, by region. */
@@ -352,16 +357,18 @@ public final class Planner {
         // A drain moves users of other regions only where automation may.
         boolean automatic = situation.name().automation() == Automation.AUTO
                 && !situation.frozen(Intervention.Freeze.Scope.EVERYTHING);
-        boolean alone = why == Why.RELIEF || (why == Why.OPERATOR && !automatic);
         Departures.Recovered recovered = why == Why.FAILOVER ? Departures.Recovered.ANY : Departures.Recovered.RESTED;
         Function<Target, List<List<CdnId>>> others =
                 full -> refused.refuses(full) ? List.of() : Departures.insteadOf(full, refused, recovered);
-        List<Allocation.Users> left;
-        if (why == Why.FAILOVER) {
-            left = overloaded(allocation, allocation.failOver(allocation.warmestFirst(leaving), others));
-        } else {
-            left = alone ? allocation.move(leaving) : allocation.moveWithRoom(leaving, others);
-        }
+        List<Allocation.Users> left = overloaded(
+                why,
+                allocation,
+                switch (why) {
+                    case FAILOVER -> allocation.failOver(allocation.warmestFirst(leaving), others);
+                    case OPERATOR ->
+                        automatic ? allocation.moveWithRoom(leaving, others) : allocation.moveAlone(leaving, others);
+                    default -> allocation.move(leaving);
+                });
         boolean asks = situation.name().automation() == Automation.RECOMMEND;
         if (!situation.oneAnswer()
                 && !left.isEmpty()
@@ -408,8 +415,8 @@ public final class Planner {
 
     /** The limits for partial moves. They get no room that a failover waits for. */
     private CapacityLimits forRelief(Plan base, List<Allocation.Users> leaving, Refused refused) {
-        CapacityLimits room =
-                Departures.withStepsInHoldDown(situation, limits).reserving(towardsGoal.stuck(base).limits(), base);
+        CapacityLimits room = Departures.withStepsInHoldDown(situation, limits)
+                .reserving(towardsGoal.stuck(base).limits(), base);
         // A rule may keep users of an ending CDN from their final shares.
         return refused.equals(Refused.NOTHING) ? towardsGoal.cappedAtFinalShares(room, leaving) : room;
     }
@@ -477,7 +484,7 @@ public final class Planner {
     }
 
     /** Where all users move or none, a working edge with too little capacity is better than a dead one. */
-    private List<Allocation.Users> overloaded(Allocation allocation, List<Allocation.Users> left) {
+    private List<Allocation.Users> overloaded(Why why, Allocation allocation, List<Allocation.Users> left) {
         if (!situation.oneAnswer()) {
             return left;
         }
@@ -485,7 +492,9 @@ public final class Planner {
         for (Allocation.Users users : left) {
             List<List<CdnId>> edges = Allocation.without(
                     users.to(), cdn -> !situation.target(users.region(), cdn).edge());
-            if (edges.isEmpty()) {
+            boolean mustLeave = why == Why.FAILOVER
+                    || (why == Why.OPERATOR && users.source(situation).unhealthy());
+            if (edges.isEmpty() || !mustLeave) {
                 stay.add(users);
             } else {
                 allocation.force(List.of(users.toward(edges)), new TreeMap<>());

@@ -148,6 +148,10 @@ record Target(Situation situation, RegionId region, CdnId cdn) {
         return situation.targetStates().mayStillFail(verdict());
     }
 
+    boolean hasManyErrors() {
+        return TargetComparison.hasManyErrors(verdict());
+    }
+
     /** Whether it has no verdict here, and is UNHEALTHY in every region where it has one. */
     boolean failsWhereKnown() {
         return is(Verdict.State.UNKNOWN)

@@ -30,6 +30,9 @@ public final class TargetComparison {
     /** Below this failure ratio, a CDN takes users who have no room elsewhere. */
     static final double FEW = 0.10;
 
+    /** From this failure ratio on, chance decides between UNHEALTHY and DEGRADED. One of three networks alone stays below it. */
+    private static final double MANY = 0.35;
+
     /** Latency above this multiple of the baseline is DEGRADED, and stops a return. */
     static final double LATENCY_LIMIT = 1.5;
 
@@ -68,6 +71,9 @@ public final class TargetComparison {
 
     /** Larger than {@link #OVER}: an error only delays a move until the next failed probe. */
     private static final double JUST_ENDED = 0.05;
+
+    /** Smaller than {@link #OVER}: a drain or pin that is let through once keeps its users on the failing target. */
+    private static final double CERTAINLY_OVER = 0.0001;
 
     /** With the default interval, this brings enough probes to compare two edges with errors. */
     private static final Duration ORIGIN_WAITS_MAX = Duration.ofMinutes(1);
@@ -224,6 +230,18 @@ public final class TargetComparison {
                 && !errorsBegin(evidence)
                 && Stream.of(evidence.present(), evidence.fresh(), evidence.trimmed())
                         .allMatch(probes -> probes.probes() >= LOOKS_MIN && probes.ratio() < ratio);
+    }
+
+    /**
+     * Whether a target is usable only by chance: many of its requests fail. {@link Evidence#fresh} would not show that, because it
+     * begins anew after each run of errors.
+     */
+    public static boolean hasManyErrors(Verdict target) {
+        Evidence evidence = target.evidence();
+        double present = evidence.present().ratio();
+        double ratio = Math.max(present, evidence.window().ratio());
+        boolean over = present < LARGE || new ProbeCounts(evidence.passedInARow(), 0).tailBelow(ratio) < CERTAINLY_OVER;
+        return target.state().usable() && ratio >= MANY && !over;
     }
 
     /** Whether a target fails more often than normal, if only in one network. */

@@ -251,7 +251,7 @@ public final class TargetMemory {
         Verdict verdict = target.verdict();
         Optional<Instant> failing = verdict.state().fails()
                 ? out.failingSince().or(() -> Optional.of(verdict.since()))
-                : out.failingSince().filter(any -> !target.usable());
+                : out.failingSince().filter(any -> !target.usable() || target.hasManyErrors());
         Duration holdDown = target.remembered().relapses().holdDown(failback, out.since());
         return new TargetState.Out(out.since(), holdDown, cleanSince(target, out), failing);
     }

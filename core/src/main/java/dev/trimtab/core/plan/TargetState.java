@@ -54,8 +54,8 @@ public sealed interface TargetState {
      * @param since when it failed
      * @param holdDown how long it must be healthy before users return
      * @param cleanSince since when it has been healthy; errors or a long time without a verdict reset it, without doubling the hold-down
-     * @param failingSince when its present fault began; empty once it is usable. Verdicts begin anew when a
-     *     controller starts, and {@code since} outlasts a recovery
+     * @param failingSince when its present fault began; empty once it is usable without many errors. Verdicts begin anew
+     *     when a controller starts, and {@code since} outlasts a recovery
      */
     record Out(Instant since, Duration holdDown, Optional<Instant> cleanSince, Optional<Instant> failingSince)
             implements Away {

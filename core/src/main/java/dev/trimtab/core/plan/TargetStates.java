@@ -93,9 +93,8 @@ public record TargetStates(SortedMap<Key, StateWithRelapses> byRegionAndCdn) {
      */
     public boolean failedBefore(Verdict verdict, Intervention command) {
         Instant given = command.claim().since();
-        boolean remembered = !verdict.state().usable()
-                && failingSince(verdict).filter(at -> !at.isAfter(given)).isPresent();
-        return remembered || (verdict.state().fails() && !verdict.since().isAfter(given));
+        return failingSince(verdict).filter(at -> !at.isAfter(given)).isPresent()
+                || (verdict.state().fails() && !verdict.since().isAfter(given));
     }
 
     /** Whether a target has failed, and lost its verdict before it was seen to work: in a restart, or because agents are silent. */
@@ -103,7 +102,22 @@ public record TargetStates(SortedMap<Key, StateWithRelapses> byRegionAndCdn) {
         return verdict.state() == Verdict.State.UNKNOWN && failingSince(verdict).isPresent();
     }
 
+    /**
+     * When the present fault of a target began; empty if it has none. A fault with many errors lasts while the verdict is better by
+     * chance.
+     */
     private Optional<Instant> failingSince(Verdict verdict) {
-        return of(verdict.region(), verdict.target().cdn()).state().out().flatMap(TargetState.Out::failingSince);
+        if (verdict.state().usable() && !TargetComparison.hasManyErrors(verdict)) {
+            return Optional.empty();
+        }
+        // Only the verdict shows a fault while users cannot leave, as in a freeze.
+        Optional<Instant> seen = verdict.state() == Verdict.State.UNKNOWN
+                ? Optional.of(verdict.sameUseSince()).filter(any -> verdict.lostWhileFailing())
+                : Optional.of(verdict.since());
+        return of(verdict.region(), verdict.target().cdn())
+                .state()
+                .out()
+                .flatMap(TargetState.Out::failingSince)
+                .or(() -> seen);
     }
 }

@@ -14,6 +14,7 @@ import dev.trimtab.core.plan.Plan;
 import dev.trimtab.core.plan.PlanReasons;
 import dev.trimtab.core.plan.Planner;
 import dev.trimtab.core.plan.Situation;
+import dev.trimtab.core.plan.TargetComparison;
 import dev.trimtab.core.plan.Why;
 import dev.trimtab.core.safety.Decision.Disposition;
 import dev.trimtab.core.spec.Fact;
@@ -367,8 +368,10 @@ public final class Decider {
         if (one instanceof Intervention.Pin pin
                 && newest(pin, region)
                 && !pin.shares().equals(current.in(region))) {
-            Plan asked = current.with(region, pin.shares());
-            SafetyReview.Input review = input.review(Optional.of(current), asked, Move.OPERATOR);
+            // Users of removed CDNs in other regions go with the same write.
+            Plan before = planner.base().with(region, current.in(region));
+            Plan asked = before.with(region, pin.shares());
+            SafetyReview.Input review = input.review(Optional.of(before), asked, Move.OPERATOR);
             return refused(asked, toNewFault(pin, region).map(List::of).orElseGet(() -> SafetyReview.examine(review)));
         }
         return Optional.empty();
@@ -408,9 +411,12 @@ public final class Decider {
                 && verdict.since().isAfter(pin.claim().since())) {
             return Optional.of("has failed and has no verdict now");
         }
-        return verdict.state().fails() && !situation.targetStates().failedBefore(verdict, pin)
+        if (situation.targetStates().failedBefore(verdict, pin)) {
+            return Optional.empty();
+        }
+        return verdict.state().fails()
                 ? Optional.of("has failed after the pin was set")
-                : Optional.empty();
+                : Optional.of("has many errors now").filter(any -> TargetComparison.hasManyErrors(verdict));
     }
 
     private boolean newest(Intervention.Pin pin, RegionId region) {

@@ -6,6 +6,7 @@ import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.plan.Plan;
 import dev.trimtab.core.plan.Situation;
+import dev.trimtab.core.plan.TargetComparison;
 import dev.trimtab.core.plan.TargetStates;
 import dev.trimtab.core.spec.CdnKind;
 import dev.trimtab.core.spec.NameSpec;
@@ -55,8 +56,8 @@ public final class LastEdge {
     }
 
     /**
-     * Returns a refusal if the drain would leave the region without a working edge. An edge counts as failed if its last verdict
-     * before the drain was UNHEALTHY.
+     * Returns a refusal if the drain would leave the region without a working edge. An edge counts as failed if it was UNHEALTHY or
+     * had many errors before the drain, and has not been seen to work since.
      */
     static Optional<RuleResult> against(Intervention.Drain drain, Situation situation, RegionId region) {
         NameSpec name = situation.name();
@@ -109,8 +110,17 @@ public final class LastEdge {
 
     private static String unproven(List<CdnId> edges, Map<CdnId, Verdict> verdicts, TargetStates states) {
         return verdicts.values().stream()
-                .filter(verdict -> edges.contains(verdict.target().cdn()) && states.mayStillFail(verdict))
-                .map(verdict -> "; " + verdict.target().cdn() + " has not been seen to work since users left it")
+                .filter(verdict -> edges.contains(verdict.target().cdn()))
+                .flatMap(verdict -> doubt(verdict, states)
+                        .map(why -> "; " + verdict.target().cdn() + why)
+                        .stream())
                 .collect(Collectors.joining());
+    }
+
+    /** Why an edge that is not UNHEALTHY counts as failed. */
+    private static Optional<String> doubt(Verdict verdict, TargetStates states) {
+        return states.mayStillFail(verdict)
+                ? Optional.of(" has not been seen to work since it failed")
+                : Optional.of(" has many errors").filter(any -> TargetComparison.hasManyErrors(verdict));
     }
 }

@@ -70,7 +70,7 @@ class LostVerdictTest {
 
         drainA();
         assertThat(world.published().of(A)).isEqualTo(Shares.WHOLE);
-        assertThat(world.view().decision().because()).contains("edge-b has not been seen to work since users left it");
+        assertThat(world.view().decision().because()).contains("edge-b has not been seen to work since it failed");
 
         drainA("live-edge");
         assertThat(world.published().of(A)).isZero();
@@ -98,6 +98,18 @@ class LostVerdictTest {
         assertThat(world.published().of(A)).isPositive();
 
         restartBeforeReports();
+
+        assertThat(world.published().of(B)).isEqualTo(5_000);
+    }
+
+    @Test
+    void a_drain_without_reports_sends_nobody_to_a_dead_cdn_that_users_could_not_leave() {
+        world.configure(Automation.RECOMMEND);
+        world.fail(B, FailureClass.STATUS);
+        world.run(Duration.ofSeconds(10));
+        silence();
+
+        drainA();
 
         assertThat(world.published().of(B)).isEqualTo(5_000);
     }

@@ -7,6 +7,8 @@ import dev.trimtab.decisions.rules.Judge;
 import dev.trimtab.decisions.run.Trace;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A drain or pin is refused if a rule holds its own users in any region, and only then. */
 class ExpectedRefusalsTest {
@@ -65,6 +67,47 @@ class ExpectedRefusalsTest {
                 1m drain old a de until 20m
                 2m capacity b 90%
                 4m drain new c default until 20m
+                """)).isEmpty();
+    }
+
+    /** With these seeds, a is DEGRADED when the drain is given. */
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 4})
+    void the_last_edge_is_not_drained_to_one_that_fails_every_second_request(int seed) {
+        assertThat(Judge.run(CaseText.read("""
+                        region default 100%%
+                        edge a weight=50
+                        edge b weight=50
+                        1m fail a 50%% *
+                        5m drain d b * until 20m
+                        seed %d
+                        end 6m
+                        """.formatted(seed))).refused())
+                .singleElement()
+                .asString()
+                .contains("b is the last one; a has many errors");
+    }
+
+    @Test
+    void a_few_errors_after_an_outage_refuse_no_drain() {
+        assertThat(refusals("""
+                edge a weight=50
+                edge b weight=50
+                0m fail a 100% *
+                2m30s fail a 3% *
+                4m30s drain d b * until 20m
+                """)).isEmpty();
+    }
+
+    @Test
+    void users_of_a_removed_cdn_in_another_region_refuse_no_pin() {
+        assertThat(refusals("""
+                edge a weight=50
+                edge b weight=50
+                edge c weight=50
+                1m automation recommend
+                2m remove c
+                3m pin p de a=100% until 20m
                 """)).isEmpty();
     }
 

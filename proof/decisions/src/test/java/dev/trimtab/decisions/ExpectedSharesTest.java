@@ -2794,6 +2794,157 @@ class ExpectedSharesTest {
         assertThat(answers.getLast().bp()).containsOnlyKeys("a", "b");
     }
 
+    @Test
+    void a_drain_that_waits_for_room_sends_nobody_to_a_cdn_with_many_errors() {
+        assertThat(lastShares("""
+                edge a weight=40
+                edge b weight=40
+                edge c weight=20 capacity=50%
+                1m fail a 100% *
+                5m drain d b * until 30m
+                8m fail a 60% *
+                end 12m
+                """)).containsOnlyKeys("b", "c");
+    }
+
+    /** With seed 1, users have left a when it is DEGRADED for a moment. With seed 4, they have not. */
+    @ParameterizedTest
+    @ValueSource(ints = {1, 4})
+    void a_waiting_pin_is_not_written_while_its_cdn_has_many_errors(int seed) {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50
+                1m api dns1 fails
+                2m pin p * a=100%% until 30m
+                3m fail a 50%% *
+                8m api dns1 works
+                seed %d
+                end 12m
+                """.formatted(seed))).containsOnlyKeys("b");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "freeze f everything until 30m | drain d a * until 1h",
+                "silent default-0,default-1 | pin p * b=100% until 1h"
+            })
+    void a_command_brings_a_stopped_failover_to_the_provider_that_lacks_it(String stop, String command) {
+        var answers = Judge.run(CaseText.read("""
+                region default 100%%
+                edge a weight=50
+                edge b weight=50
+                provider dns1 powerdns
+                provider dns2 powerdns
+                1m api dns1 fails
+                2m fail a 100%% *
+                3m %s
+                4m api dns1 works
+                7m %s
+                end 8m
+                """.formatted(stop, command))).shares();
+
+        assertThat(answers.getLast().provider()).isEqualTo("dns1");
+        assertThat(answers.getLast().t()).isGreaterThanOrEqualTo(7 * 60);
+        assertThat(answers.getLast().bp()).containsOnlyKeys("b");
+    }
+
+    @Test
+    void a_drain_in_one_region_does_not_bring_the_frozen_failover_of_another() {
+        var answers = Judge.run(CaseText.read("""
+                region default 50%
+                region de 50%
+                edge a weight=50
+                edge b weight=50
+                provider dns1 powerdns
+                provider dns2 powerdns
+                1m api dns1 fails
+                2m fail a 100% *
+                3m freeze f everything until 30m
+                4m api dns1 works
+                7m drain d a de until 1h
+                end 8m
+                """)).shares();
+
+        assertThat(answers.getLast().provider()).isEqualTo("dns2");
+    }
+
+    @Test
+    void a_drain_does_not_bring_a_frozen_failover_to_a_cdn_that_has_died_since() {
+        var answers = Judge.run(CaseText.read("""
+                region default 100%
+                edge a weight=50
+                edge b weight=50
+                provider dns1 powerdns
+                provider dns2 powerdns
+                1m api dns1 fails
+                2m fail a 100% *
+                3m freeze f everything until 30m
+                3m drain d a * until 1h
+                4m fail a 0% *
+                5m fail b 100% *
+                7m api dns1 works
+                end 10m
+                """)).shares();
+
+        assertThat(answers.getLast().provider()).isEqualTo("dns2");
+    }
+
+    @Test
+    void a_drain_without_reports_goes_on_if_both_edges_were_last_seen_failing() {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50
+                origin o capacity=10%
+                1m fail a 100% *
+                1m fail b 100% *
+                1m fail o 100% *
+                3m silent default-0,default-1
+                5m drain d b * until 30m
+                end 6m
+                """)).containsOnlyKeys("a");
+    }
+
+    @Test
+    void drained_users_leave_scarce_room_to_a_region_without_another_choice() {
+        assertThat(lastSharesIn("de", """
+                region de 50%
+                edge a weight=50
+                edge b weight=50 capacity=80%
+                edge c
+                1m fail c 100% de
+                2m automation recommend
+                3m drain d a * until 20m
+                end 4m
+                """)).containsOnlyKeys("b");
+    }
+
+    @Test
+    void a_drain_opens_the_gate_of_the_origin_during_a_freeze() {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50 capacity=60%
+                origin o gate
+                1m freeze f everything until 30m
+                2m drain d a * until 30m
+                end 4m
+                """)).isEqualTo(Map.of("b", 6_000, "o", 4_000));
+    }
+
+    @Test
+    void with_one_answer_a_drain_of_a_dead_cdn_overloads_another_as_its_failover_would() {
+        assertThat(lastShares("""
+                edge a weight=60
+                edge b weight=40 capacity=60%
+                provider dns1 rfc2136
+                1m freeze f everything until 30m
+                2m fail a 100% *
+                3m drain d a * until 30m
+                end 4m
+                """)).containsOnlyKeys("b");
+    }
+
     private static Map<String, Integer> lastSharesIn(String region, String text) {
         return Judge.run(CaseText.read("region default 50%\n" + text)).shares().stream()
                 .filter(answer -> answer.region().equals(region))
