@@ -92,9 +92,9 @@ final class FaultAttributor {
     }
 
     private Finding edge(TargetEvaluation edge) {
-        if (originAtFault(edge) && !hasOwnOutage(edge)) {
-            if (edge.state().usable() && (edges.stream().anyMatch(this::hasOwnOutage) || outlivesOrigin(edge))) {
-                // It stays usable, because it serves users better than the target that is down.
+        if (originAtFault(edge) && !hasOwnFault(edge)) {
+            if (edge.state().usable() && (edges.stream().anyMatch(this::hasOwnFault) || outlivesOrigin(edge))) {
+                // It stays usable, because it serves users better than another target.
                 return new Finding(edge.state(), Attribution.ORIGIN, originReason(edge));
             }
             return allFailBelowHttp()
@@ -138,6 +138,11 @@ final class FaultAttributor {
         return onlyCacheMissesFail();
     }
 
+    /** Whether the origin cannot be the only cause of an edge's errors, because another edge has far fewer. */
+    private boolean hasOwnFault(TargetEvaluation edge) {
+        return hasOwnOutage(edge) || edges.stream().anyMatch(other -> failsFarMore(edge.evidence(), other.evidence()));
+    }
+
     /**
      * Whether an edge is down, and certainly fails more than twice as often as another target with the same origin: in all
      * requests together, or in the worst one. For one request only edges count: the origin may refuse it to CDNs alone.
@@ -150,13 +155,22 @@ final class FaultAttributor {
                                 && twiceAsOften(edge, edges, TargetEvaluation::worstRequest)));
     }
 
-    /** Whether an origin is down, and certainly fails more than twice as often as this edge, which may answer from its cache. */
+    /** Whether an origin fails far more often than this edge, which may answer from its cache. */
     private boolean outlivesOrigin(TargetEvaluation edge) {
         return origins.stream()
-                .anyMatch(origin -> origin.failsBehindCdns()
-                        && origin.evidence().last().allFailed()
-                        && twiceAsOften(
-                                origin, List.of(edge), one -> one.evidence().present()));
+                .anyMatch(origin -> origin.failsBehindCdns() && failsFarMore(origin.evidence(), edge.evidence()));
+    }
+
+    /**
+     * Twice as often, and beyond chance. The whole window counts, because edges recover from an outage of their origin one after the
+     * other.
+     */
+    private static boolean failsFarMore(Evidence one, Evidence other) {
+        boolean lasts =
+                one.present().ratio() > other.present().ratio() && !other.last().allFailed();
+        return lasts
+                && one.window().ratio() >= 2 * other.window().ratio()
+                && one.window().standardErrorsAbove(other.window()) >= ProbeCounts.BEYOND_CHANCE;
     }
 
     private static boolean twiceAsOften(

@@ -6,6 +6,9 @@ import java.util.stream.IntStream;
 public record ProbeCounts(int probes, int failed) {
     public static final ProbeCounts NONE = new ProbeCounts(0, 0);
 
+    /** Standard errors between two targets that both fail. So many, because they are compared again after every report. */
+    public static final double BEYOND_CHANCE = 4.5;
+
     private static final double NEARLY_ALL = 0.9;
 
     /** Smaller terms do not change a sum of about one. */

@@ -48,9 +48,6 @@ public final class TargetComparison {
     /** One-sided 99 %: random differences between two CDNs with the same faulty origin must not move users. */
     private static final double CLEARLY = 2.33;
 
-    /** Standard errors between two targets that both fail. So many, because they are compared again after every report. */
-    private static final double BEYOND_CHANCE = 4.5;
-
     /** Probability of taking random errors of the other target for a fault. */
     private static final double FAILS_TOO_ALPHA = 0.05;
 
@@ -203,7 +200,7 @@ public final class TargetComparison {
     }
 
     private static boolean farAbove(ProbeCounts left, ProbeCounts taken) {
-        return left.standardErrorsAbove(taken) >= BEYOND_CHANCE;
+        return left.standardErrorsAbove(taken) >= ProbeCounts.BEYOND_CHANCE;
     }
 
     /** Whether, in one of the recent periods, a target fails more often than normal, and more often than another one. */

@@ -2945,6 +2945,50 @@ class ExpectedSharesTest {
                 """)).containsOnlyKeys("b");
     }
 
+    @Test
+    void errors_of_the_origin_keep_no_users_on_an_edge_that_fails_far_more_than_another() {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50
+                origin o
+                1m fail o 20% *
+                1m fail a 8% *
+                1m fail b 8% *
+                10m fail a 35% *
+                seed 5
+                end 16m
+                """)).containsOnlyKeys("b");
+    }
+
+    @Test
+    void edges_that_recover_from_an_outage_of_the_origin_one_after_the_other_keep_their_users() {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50
+                origin o
+                1m fail o 100% *
+                1m fail a 100% *
+                1m fail b 100% *
+                3m fail o 30% *
+                3m fail b 30% *
+                4m fail a 30% *
+                end 5m
+                """)).containsOnlyKeys("a", "b");
+    }
+
+    @Test
+    void users_leave_an_origin_with_many_errors_for_an_edge_that_hides_most_of_them() {
+        assertThat(lastShares("""
+                edge a weight=100
+                origin o
+                1m fail a 100% *
+                5m fail o 40% *
+                8m fail a 8% *
+                seed 4
+                end 20m
+                """)).containsOnlyKeys("a");
+    }
+
     private static Map<String, Integer> lastSharesIn(String region, String text) {
         return Judge.run(CaseText.read("region default 50%\n" + text)).shares().stream()
                 .filter(answer -> answer.region().equals(region))
