@@ -39,6 +39,27 @@
           </execution>
         </executions>
       </plugin>
+      <!-- jte writes its sources anew in every build. With the times of their templates, Maven does not compile them, and all modules after this one, again. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-antrun-plugin</artifactId>
+        <version>3.1.0</version>
+        <executions>
+          <execution>
+            <phase>process-sources</phase>
+            <goals><goal>run</goal></goals>
+            <configuration>
+              <target>
+                <touch>
+                  <fileset dir="${project.basedir}/src/main/jte" includes="**/*.jte"/>
+                  <regexpmapper from="^(.*/)?([^/]+)\.jte$" handledirsep="true"
+                      to="${project.build.directory}/generated-sources/jte/dev/trimtab/console/templates/\1Jte\2Generated.java"/>
+                </touch>
+              </target>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
     </plugins>
   </build>
 </project>
