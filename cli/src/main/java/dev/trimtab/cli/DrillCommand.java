@@ -3,6 +3,7 @@ package dev.trimtab.cli;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.trimtab.core.spec.DrillTemplate;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -92,7 +93,7 @@ final class DrillCommand extends CommandGroup {
                 paramLabel = "TIME",
                 description =
                         "The drill ends after this time, unless it is resumed (default ${DEFAULT-VALUE}, at most 1h). It ends earlier if it could no longer finish within --max.")
-        String ttl = "10m";
+        String ttl = DrillTemplate.Times.PAUSE_MINUTES + "m";
 
         @Override
         ExitCode run(Client client, Output output) {

@@ -3,6 +3,10 @@ package dev.trimtab.cli;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.trimtab.core.spec.DrillTemplate.AwaitCheckIn;
+import dev.trimtab.core.spec.DrillTemplate.InjectFault;
+import dev.trimtab.core.spec.DrillTemplate.MoveUsers;
+import dev.trimtab.core.spec.DrillTemplate.Times;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +24,7 @@ import picocli.CommandLine.Parameters;
             "access: time how long the person on call needs to try a drain.",
             "shadow: simulate a fault on a copy of the control loop.",
             "canary-record: move a test record at every provider.",
-            "standby-warm: send 1 to 5 per cent of the users to the CDN.",
+            "standby-warm: send " + MoveUsers.STANDBY_PERCENTS + " per cent of the users to the CDN.",
             "live-drain: move the users of one name off the CDN, and back.",
             "full-failover: the same for all names.",
             "origin-only: send users straight to the origin, within its capacity."
@@ -61,35 +65,42 @@ final class DrillStartCommand extends ChangeCommand {
     @Option(
             names = "--ramp",
             paramLabel = "TIME",
-            description =
-                    "With users: time from the first to the last step (default 0s; 5m for full-failover and origin-only).")
+            description = "With users: time from the first to the last step (default " + Times.RAMP_SECONDS + "s; "
+                    + Times.SLOW_RAMP_MINUTES + "m for full-failover and origin-only).")
     String ramp = "";
 
     @Option(
             names = "--hold",
             paramLabel = "TIME",
-            description = "With users: how long they stay (default 10m; 15m for standby-warm).")
+            description = "With users: how long they stay (default " + Times.HOLD_MINUTES + "m; "
+                    + Times.STANDBY_HOLD_MINUTES + "m for standby-warm).")
     String hold = "";
 
     @Option(
             names = "--max",
             paramLabel = "TIME",
-            description = "With users: they return after this time in any case (default ramp + hold + 10m).")
+            description = "With users: they return after this time in any case (default ramp + hold + "
+                    + Times.MARGIN_MINUTES + "m).")
     String max = "";
 
     @Option(
             names = "--fault",
             paramLabel = "CLASS",
-            description = "shadow: failure class such as status, timeout or challenge (default status).")
+            description = "shadow: failure class such as status, timeout or challenge (default "
+                    + InjectFault.USUAL_FAULT + ").")
     String fault = "";
 
-    @Option(names = "--lasts", paramLabel = "TIME", description = "shadow: duration of the fault (default 10m).")
+    @Option(
+            names = "--lasts",
+            paramLabel = "TIME",
+            description = "shadow: duration of the fault (default " + InjectFault.LASTS_MINUTES + "m).")
     String lasts = "";
 
     @Option(
             names = "--share",
             paramLabel = "PERCENT",
-            description = "standby-warm: 1 to 5 (default 1). origin-only: default all that the origin can take.")
+            description = "standby-warm: " + MoveUsers.STANDBY_PERCENTS + " (default " + MoveUsers.STANDBY_MIN_PERCENT
+                    + "). origin-only: default all that the origin can take.")
     String share = "";
 
     @Option(
@@ -132,7 +143,10 @@ final class DrillStartCommand extends ChangeCommand {
                     "access: who must check in (default: anybody). An emergency account can check in for any person.")
     String person = "";
 
-    @Option(names = "--within", paramLabel = "TIME", description = "access: the time limit (default 15m).")
+    @Option(
+            names = "--within",
+            paramLabel = "TIME",
+            description = "access: the time limit (default " + AwaitCheckIn.WITHIN_MINUTES + "m).")
     String within = "";
 
     @Override

@@ -13,6 +13,7 @@ import dev.trimtab.config.SchemaNode.Range;
 import dev.trimtab.config.SchemaNode.Section;
 import dev.trimtab.config.SchemaNode.Whole;
 import dev.trimtab.core.spec.DrillTemplate;
+import dev.trimtab.core.spec.DrillTemplate.MoveUsers;
 import dev.trimtab.core.spec.DrillTemplate.Objectives;
 import dev.trimtab.core.spec.DrillTemplate.Times;
 import java.util.LinkedHashMap;
@@ -109,21 +110,18 @@ final class DrillSchema {
             optional(
                     "ramp",
                     RAMP,
-                    AmountParser.shown(Times.usualRamp("live-drain")) + "; "
-                            + AmountParser.shown(Times.usualRamp("full-failover"))
-                            + " for `full-failover` and `origin-only`",
+                    Times.RAMP_SECONDS + "s; " + Times.SLOW_RAMP_MINUTES + "m for `full-failover` and `origin-only`",
                     "from the first of five equal steps to the last; with a list of percentages, the drill does not"
                             + " run"),
             optional(
                     "hold",
                     TextFormats.DURATION,
-                    AmountParser.shown(Times.usualHold("live-drain")) + "; "
-                            + AmountParser.shown(Times.usualHold("standby-warm")) + " for `standby-warm`",
+                    Times.HOLD_MINUTES + "m; " + Times.STANDBY_HOLD_MINUTES + "m for `standby-warm`",
                     "how long the users stay"),
             optional(
                     "max",
                     TextFormats.DURATION,
-                    "ramp + hold + " + AmountParser.shown(Times.USUAL_MARGIN),
+                    "ramp + hold + " + Times.MARGIN_MINUTES + "m",
                     "time after which users return in any case; at most 1d"));
 
     static final ListOf DRILLS = new ListOf(new ByKind("kind", kinds()), 0, ConfigSchema.LIST_MAX);
@@ -149,16 +147,17 @@ final class DrillSchema {
                 optional(
                         "within",
                         TextFormats.duration("1s", "1d"),
-                        AmountParser.shown(DrillTemplate.AwaitCheckIn.USUALLY_WITHIN),
+                        DrillTemplate.AwaitCheckIn.WITHIN_MINUTES + "m",
                         "the time limit"));
         Section inject = TARGET.with(
                 required("fault", TextFormats.LABEL, "failure class to simulate, such as `timeout`"),
                 optional(
                         "lasts",
-                        TextFormats.duration("1s", "6h"),
-                        AmountParser.shown(DrillTemplate.InjectFault.USUALLY_LASTS),
+                        TextFormats.duration("1s", DrillTemplate.InjectFault.LASTS_MAX_HOURS + "h"),
+                        DrillTemplate.InjectFault.LASTS_MINUTES + "m",
                         "in simulated time"));
-        Section warm = DRAIN.with(optional("share", new Range(Amount.PERCENT, "1%", "5%"), "1%", "of the users"));
+        Range few = new Range(Amount.PERCENT, MoveUsers.STANDBY_MIN_PERCENT + "%", MoveUsers.STANDBY_MAX_PERCENT + "%");
+        Section warm = DRAIN.with(optional("share", few, few.min(), "of the users"));
         Section bypass = DRAIN.with(optional("share", TextFormats.PART, "the most that it can take", "of the users"));
 
         Map<String, Section> kinds = new LinkedHashMap<>();

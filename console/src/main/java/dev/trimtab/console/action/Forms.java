@@ -14,6 +14,7 @@ import dev.trimtab.console.api.Api;
 import dev.trimtab.console.api.Input;
 import dev.trimtab.console.api.Refusal;
 import dev.trimtab.console.api.Request;
+import dev.trimtab.core.spec.DrillTemplate;
 import dev.trimtab.operations.drill.Drill;
 import java.util.ArrayList;
 import java.util.List;
@@ -63,7 +64,7 @@ public final class Forms {
                 new Form(
                         "Pause the drill",
                         "Users stay where they are. The drill ends if you do not resume it in time.",
-                        List.of(TTL.usually("10m")));
+                        List.of(TTL.usually(DrillTemplate.Times.PAUSE_MINUTES + "m")));
             case ADD_FINDING ->
                 new Form(
                         in.has("finding") ? "Assign the finding" : "Add a finding",
@@ -92,7 +93,8 @@ public final class Forms {
             case ACCESS -> "The person on call gets in without single sign-on, against the clock. No user is moved.";
             case SHADOW -> "Lets a CDN fail in a copy of the present state. No user is moved.";
             case CANARY_RECORD -> "Fails over a test record at every DNS provider. No user is moved.";
-            case STANDBY_WARM -> "Sends 1 to 5 % of the real users to a standby CDN.";
+            case STANDBY_WARM ->
+                "Sends " + DrillTemplate.MoveUsers.STANDBY_PERCENTS + " % of the real users to a standby CDN.";
             case LIVE_DRAIN -> "Moves the real users of one name off a CDN, and back.";
             case FULL_FAILOVER -> "Moves the real users of all names off a CDN in steps, and back.";
             case ORIGIN_ONLY -> "Sends real users straight to the origin, never more than it can carry.";
@@ -152,12 +154,14 @@ public final class Forms {
                 List.of(
                         Field.of("person", "Token of the person on call", WORD, OPTIONAL)
                                 .hint("Its name; empty for anybody"),
-                        Field.of("within", "Time limit", WORD, OPTIONAL).usually("15m"));
+                        Field.of("within", "Time limit", WORD, OPTIONAL)
+                                .usually(DrillTemplate.AwaitCheckIn.WITHIN_MINUTES + "m"));
             case SHADOW ->
                 List.of(
                         Field.of("fault", "Failure", WORD, RARE).hint("Such as status, timeout or challenge"),
                         Field.of("lasts", "It lasts", WORD, RARE).hint(DURATION));
-            case STANDBY_WARM -> join(List.of(share.usually("1")), live);
+            case STANDBY_WARM ->
+                join(List.of(share.usually(String.valueOf(DrillTemplate.MoveUsers.STANDBY_MIN_PERCENT))), live);
             case ORIGIN_ONLY -> join(List.of(share.hint("Empty for the most that it can carry")), live);
             case LIVE_DRAIN, FULL_FAILOVER -> live;
             case CANARY_RECORD, REAL_FAILOVER -> List.of();

@@ -105,7 +105,8 @@ final class DrillRequest extends RequestBody {
             }
             case ACCESS ->
                 new DrillTemplate.AwaitCheckIn(
-                        text("person"), time(body(), "within").orElse(DrillTemplate.AwaitCheckIn.USUALLY_WITHIN));
+                        text("person"),
+                        time(body(), "within").orElse(Duration.ofMinutes(DrillTemplate.AwaitCheckIn.WITHIN_MINUTES)));
             case SHADOW -> injectFault();
             case CANARY_RECORD -> new DrillTemplate.MoveTestRecord();
             case STANDBY_WARM, LIVE_DRAIN, FULL_FAILOVER, ORIGIN_ONLY -> moveUsers(kind);
@@ -116,9 +117,9 @@ final class DrillRequest extends RequestBody {
 
     private DrillTemplate.InjectFault injectFault() {
         FailureClass fault = failureClass().orElse(FailureClass.STATUS);
-        Duration lasts = time(body(), "lasts").orElse(DrillTemplate.InjectFault.USUALLY_LASTS);
+        Duration lasts = time(body(), "lasts").orElse(Duration.ofMinutes(DrillTemplate.InjectFault.LASTS_MINUTES));
         if (lasts.isZero() || lasts.compareTo(Drill.Shadow.MAX) > 0) {
-            fault("/lasts", "must be 1s to 6h");
+            fault("/lasts", "must be 1s to " + Drill.Shadow.MAX.toHours() + "h");
         }
         return new DrillTemplate.InjectFault(fault, lasts);
     }
@@ -133,7 +134,10 @@ final class DrillRequest extends RequestBody {
         if (kind == Drill.Kind.STANDBY_WARM
                 && share.filter(bp -> bp < Drill.StandbyWarm.SHARE_MIN_BP || bp > Drill.StandbyWarm.SHARE_MAX_BP)
                         .isPresent()) {
-            fault("/shareBp", "must be 100 to 500, which is 1 to 5 %");
+            fault(
+                    "/shareBp",
+                    "must be " + Drill.StandbyWarm.SHARE_MIN_BP + " to " + Drill.StandbyWarm.SHARE_MAX_BP
+                            + ", which is " + DrillTemplate.MoveUsers.STANDBY_PERCENTS + " %");
         }
         JsonObject guardrails = body().getJsonObject("guardrails", new JsonObject());
         return new DrillTemplate.MoveUsers(
@@ -154,7 +158,7 @@ final class DrillRequest extends RequestBody {
     }
 
     private Optional<FailureClass> failureClass() {
-        String word = text("fault").orElse(FailureClass.STATUS.word());
+        String word = text("fault").orElse(DrillTemplate.InjectFault.USUAL_FAULT);
         Optional<FailureClass> fault = Arrays.stream(FailureClass.values())
                 .filter(known -> known.word().equals(word))
                 .findFirst();

@@ -2,6 +2,7 @@ package dev.trimtab.controller.http;
 
 import dev.trimtab.core.event.Event;
 import dev.trimtab.core.name.SteeredName;
+import dev.trimtab.core.spec.DrillTemplate;
 import dev.trimtab.core.status.RoundView;
 import dev.trimtab.operations.audit.AuditEntry;
 import dev.trimtab.operations.drill.Drill;
@@ -196,7 +197,8 @@ final class DrillRoutes {
     }
 
     Command pause(JsonObject body) {
-        Duration longest = RequestBody.duration(body.getString("ttl", "10m")).orElseThrow();
+        Duration longest = RequestBody.duration(body.getString("ttl", DrillTemplate.Times.PAUSE_MINUTES + "m"))
+                .orElseThrow();
         return new Command("pause", (run, actor, now) -> DrillCommands.pause(run, actor, longest, now));
     }
 

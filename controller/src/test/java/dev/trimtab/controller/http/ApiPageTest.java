@@ -2,16 +2,26 @@ package dev.trimtab.controller.http;
 
 import static dev.trimtab.arch.GeneratedFile.checkPage;
 import static dev.trimtab.arch.GeneratedFile.row;
+import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.trimtab.arch.GeneratedFile;
 import dev.trimtab.core.event.Event;
+import dev.trimtab.core.spec.DrillTemplate.AwaitCheckIn;
+import dev.trimtab.core.spec.DrillTemplate.InjectFault;
+import dev.trimtab.core.spec.DrillTemplate.Times;
+import dev.trimtab.operations.drill.Drill.StandbyWarm;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Generates the reference pages of the API, the metrics and the events. */
+/** Generates the reference pages of the API, the metrics and the events, and the defaults of drills in the contract. */
 class ApiPageTest {
     private static final String EVENTS = """
             # Events
@@ -104,6 +114,41 @@ class ApiPageTest {
                 Stream.of(Event.Type.values())
                         .map(type -> row(code(type.word()), type.severity().word(), type.meaning()))
                         .collect(Collectors.joining("", EVENTS, "")));
+    }
+
+    @Test
+    void the_contract_names_the_defaults_that_drills_have() throws IOException {
+        Path file = Path.of("src/main/resources/dev/trimtab/controller/http/openapi.json");
+        String text = Files.readString(file);
+        text = filled(text, "Default %ss, and %sm for full-failover", Times.RAMP_SECONDS, Times.SLOW_RAMP_MINUTES);
+        text = filled(text, "Default %sm, and %sm for standby-warm", Times.HOLD_MINUTES, Times.STANDBY_HOLD_MINUTES);
+        text = filled(text, "default ramp plus hold plus %sm", Times.MARGIN_MINUTES);
+        text = filled(text, "unless it is resumed; default %sm", Times.PAUSE_MINUTES);
+        text = filled(text, "or challenge; default %s", InjectFault.USUAL_FAULT);
+        text = filled(text, "how long it lasts, default %sm", InjectFault.LASTS_MINUTES);
+        text = filled(text, "the time limit, default %sm", AwaitCheckIn.WITHIN_MINUTES);
+        text = filled(
+                text,
+                "standby-warm: %s to %s, default %s.",
+                StandbyWarm.SHARE_MIN_BP,
+                StandbyWarm.SHARE_MAX_BP,
+                StandbyWarm.SHARE_MIN_BP);
+
+        GeneratedFile.check(file, text);
+    }
+
+    /** Puts the values into a phrase that the text has exactly once. */
+    private static String filled(String text, String phrase, Object... values) {
+        Matcher found = Pattern.compile(Pattern.quote(phrase).replace("%s", "\\E[\\w-]+\\Q"))
+                .matcher(text);
+        assertThat(found.results().count())
+                .as("places in openapi.json with: " + phrase)
+                .isOne();
+        String current = phrase;
+        for (Object value : values) {
+            current = current.replaceFirst("%s", value.toString());
+        }
+        return found.replaceFirst(current);
     }
 
     private static String roles() {

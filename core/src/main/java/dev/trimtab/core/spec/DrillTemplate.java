@@ -10,7 +10,8 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * A drill in the configuration.
+ * A drill in the configuration. Its defaults apply to requests, too. Those that a command's help shows are plain numbers,
+ * because an annotation can quote nothing else.
  *
  * @param kind as operators write it, such as {@code live-drain}
  * @param of empty for all names with users on the CDN
@@ -48,22 +49,35 @@ public record DrillTemplate(
         /** What {@link #valid} requires of {@code max}. */
         public static final String RULE = "must be longer than ramp and hold together, and at most 1d";
 
+        public static final int RAMP_SECONDS = 0;
+
+        /** For a full failover, and for users who go straight to an origin. */
+        public static final int SLOW_RAMP_MINUTES = 5;
+
+        public static final int HOLD_MINUTES = 10;
+        public static final int STANDBY_HOLD_MINUTES = 15;
+
         /** By default, {@code max} is this much longer than ramp and hold together. */
-        public static final Duration USUAL_MARGIN = Duration.ofMinutes(10);
+        public static final int MARGIN_MINUTES = 10;
+
+        /** A paused drill ends after this time, unless the operator gives another. */
+        public static final int PAUSE_MINUTES = 10;
 
         /** A time that is not given has the default of the kind. */
         public static Times of(String kind, Optional<Duration> ramp, Optional<Duration> hold, Optional<Duration> max) {
             Duration moves = ramp.orElse(usualRamp(kind));
             Duration stays = hold.orElse(usualHold(kind));
-            return new Times(moves, stays, max.orElse(moves.plus(stays).plus(USUAL_MARGIN)));
+            return new Times(moves, stays, max.orElse(moves.plus(stays).plusMinutes(MARGIN_MINUTES)));
         }
 
-        public static Duration usualRamp(String kind) {
-            return Duration.ofMinutes(kind.equals("full-failover") || kind.equals("origin-only") ? 5 : 0);
+        private static Duration usualRamp(String kind) {
+            return kind.equals("full-failover") || kind.equals("origin-only")
+                    ? Duration.ofMinutes(SLOW_RAMP_MINUTES)
+                    : Duration.ofSeconds(RAMP_SECONDS);
         }
 
-        public static Duration usualHold(String kind) {
-            return Duration.ofMinutes(kind.equals("standby-warm") ? 15 : 10);
+        private static Duration usualHold(String kind) {
+            return Duration.ofMinutes(kind.equals("standby-warm") ? STANDBY_HOLD_MINUTES : HOLD_MINUTES);
         }
 
         public boolean valid() {
@@ -83,6 +97,14 @@ public record DrillTemplate(
             Optional<Duration> latency,
             Optional<Long> originRps)
             implements Action {
+        /** The least share of a standby, and its default. */
+        public static final int STANDBY_MIN_PERCENT = 1;
+
+        /** A standby may not work, so few users try it. */
+        public static final int STANDBY_MAX_PERCENT = 5;
+
+        public static final String STANDBY_PERCENTS = STANDBY_MIN_PERCENT + " to " + STANDBY_MAX_PERCENT;
+
         @Override
         public Duration max() {
             return times.max().compareTo(Times.LONGEST) > 0 ? Times.LONGEST : times.max();
@@ -90,7 +112,11 @@ public record DrillTemplate(
     }
 
     public record InjectFault(FailureClass fault, Duration lasts) implements Action {
-        public static final Duration USUALLY_LASTS = Duration.ofMinutes(10);
+        public static final String USUAL_FAULT = "status";
+        public static final int LASTS_MINUTES = 10;
+
+        /** A longer fault shows nothing more. */
+        public static final int LASTS_MAX_HOURS = 6;
     }
 
     public record ReplayIncident(String incident) implements Action {}
@@ -98,7 +124,7 @@ public record DrillTemplate(
     public record MoveTestRecord() implements Action {}
 
     public record AwaitCheckIn(Optional<String> person, Duration within) implements Action {
-        public static final Duration USUALLY_WITHIN = Duration.ofMinutes(15);
+        public static final int WITHIN_MINUTES = 15;
     }
 
     /** Time limits; an empty one has the default of every drill. */

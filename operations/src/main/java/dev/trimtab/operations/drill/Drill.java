@@ -176,14 +176,15 @@ public sealed interface Drill {
             Duration hold,
             Duration max)
             implements Live {
-        public static final int SHARE_MIN_BP = 100;
-        public static final int SHARE_MAX_BP = 500;
+        public static final int SHARE_MIN_BP = 100 * DrillTemplate.MoveUsers.STANDBY_MIN_PERCENT;
+        public static final int SHARE_MAX_BP = 100 * DrillTemplate.MoveUsers.STANDBY_MAX_PERCENT;
 
         public StandbyWarm {
             regions = copy(regions);
             Live.check(ramp, hold, max);
             if (shareBp < SHARE_MIN_BP || shareBp > SHARE_MAX_BP) {
-                throw new IllegalArgumentException("the share of a standby must be 1 to 5 %");
+                throw new IllegalArgumentException(
+                        "the share of a standby must be " + DrillTemplate.MoveUsers.STANDBY_PERCENTS + " %");
             }
         }
 
@@ -225,8 +226,7 @@ public sealed interface Drill {
      */
     record Shadow(SteeredName name, CdnId cdn, SortedSet<RegionId> regions, FailureClass fault, Duration lasts)
             implements Drill {
-        /** A longer fault shows nothing more. */
-        public static final Duration MAX = Duration.ofHours(6);
+        public static final Duration MAX = Duration.ofHours(DrillTemplate.InjectFault.LASTS_MAX_HOURS);
 
         public Shadow {
             regions = copy(regions);
