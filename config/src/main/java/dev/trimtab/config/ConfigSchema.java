@@ -38,18 +38,22 @@ final class ConfigSchema {
     static final Section DETECT = Section.of(
             optional(
                     "interval",
-                    TextFormats.duration("100ms", "1h"),
+                    TextFormats.duration(DetectSpec.INTERVAL_MIN_MILLIS + "ms", "1h"),
                     "10s",
                     "between two probes of a check by one agent"),
-            optional("timeout", TextFormats.duration("10ms", "5m"), "4s", "time limit of one probe"),
+            optional(
+                    "timeout",
+                    TextFormats.duration(DetectSpec.TIMEOUT_MIN_MILLIS + "ms", "5m"),
+                    "4s",
+                    "time limit of one probe"),
             optional(
                     "fall",
-                    new Whole(1, 100),
+                    new Whole(1, DetectSpec.FALL_MAX),
                     "2",
                     "consecutive failed probes after which a check is down; the first failure is confirmed at once"),
             optional(
                     "rise",
-                    new Whole(1, 1000),
+                    new Whole(1, DetectSpec.RISE_MAX),
                     "6",
                     "consecutive intervals without a failed probe after which it is up again"),
             optional(
@@ -217,7 +221,7 @@ final class ConfigSchema {
                             + " minutes, sooner with more users"),
             optional(
                     "warm",
-                    new Range(Amount.PERCENT, "0%", "10%"),
+                    new Range(Amount.PERCENT, "0%", CdnSpec.WARM_MAX_BP / 100 + "%"),
                     "0%",
                     "share that keeps the cache of a standby warm, if all providers have weights"),
             optional(

@@ -24,9 +24,6 @@ import java.util.TreeSet;
  * because such files have always loaded.
  */
 final class DrillReader {
-    /** Later, the conditions of a request no longer hold. */
-    private static final Duration APPROVAL_MAX = Duration.ofDays(7);
-
     /** The key of each kind that says what the drill does. */
     private static final Map<String, String> ACTIONS = Map.of(
             "tabletop", "replay",
@@ -247,10 +244,12 @@ final class DrillReader {
                 .filter(given -> !section.isTrue("excludeRequester"))
                 .ifPresent(given -> problems.warning(
                         given.path(), given.line(), "has no effect: the requester's own approval never counts"));
-        Duration within = duration(section, "expireAfter").orElse(DrillTemplate.Approvals.USUALLY_WITHIN);
-        boolean usable = within.toSeconds() > 0 && within.compareTo(APPROVAL_MAX) <= 0;
+        Duration within = section.duration("expireAfter");
+        boolean usable = DrillSchema.EXPIRE_AFTER.contains(AmountParser.shown(within));
         if (!usable) {
-            problem(section.section("expireAfter"), "is " + AmountParser.shown(within) + "; expected 1s to 7d");
+            problem(
+                    section.section("expireAfter"),
+                    "is " + AmountParser.shown(within) + "; expected " + DrillSchema.EXPIRE_AFTER.expects());
         }
         return section.as(DrillTemplate.Approvals.class)
                 .with("required", section.get("required").flatMap(Cursor::whole).orElse(0))

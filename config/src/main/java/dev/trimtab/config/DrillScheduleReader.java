@@ -21,7 +21,6 @@ import java.util.regex.Pattern;
 
 /** Reads the schedule of a drill. */
 final class DrillScheduleReader {
-    private static final Duration JITTER_MAX = Duration.ofDays(1);
     private static final List<String> DAYS = List.of("mon", "tue", "wed", "thu", "fri", "sat", "sun");
     private static final String TIME = "(?:[01][0-9]|2[0-3]):[0-5][0-9]";
     private static final Pattern WINDOW = Pattern.compile("([a-z,-]*)(" + TIME + ")-(" + TIME + "|24:00)");
@@ -45,9 +44,8 @@ final class DrillScheduleReader {
         at.items("allowed").forEach(item -> window(item, zone).ifPresent(windows::add));
         List<DrillSchedule.Dates> blocked = new ArrayList<>();
         at.items("blockedDates").forEach(item -> dates(item).ifPresent(blocked::add));
-        Duration jitter = at.duration("jitter");
-        if (jitter.compareTo(JITTER_MAX) > 0) {
-            refuse(at.section("jitter"), "expected at most 1d");
+        if (!DrillSchema.JITTER.contains(AmountParser.shown(at.duration("jitter")))) {
+            refuse(at.section("jitter"), "expected at most " + DrillSchema.JITTER.max());
         }
         Optional<DrillSchedule> schedule = cron().map(cron -> at.as(DrillSchedule.class)
                 .with("cron", cron)

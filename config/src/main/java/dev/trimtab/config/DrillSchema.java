@@ -31,6 +31,11 @@ final class DrillSchema {
     static final Either RAMP = new Either(
             List.of(TextFormats.DURATION, new ListOf(new Whole(1, 100), 1, 20)), TextFormats.DURATION.expects());
 
+    static final Range JITTER = TextFormats.duration("0s", "1d");
+
+    /** Later, the conditions of a request no longer hold. */
+    static final Range EXPIRE_AFTER = TextFormats.duration("1s", "7d");
+
     static final Section SCHEDULE = Section.of(
             optional("enabled", new Flag(), "false", "the drill starts by itself only with `true`"),
             required(
@@ -44,7 +49,11 @@ final class DrillSchema {
                     "always",
                     "windows such as `Mon-Thu 09:00-16:00`; a live drill must fit in until its `max`"),
             optional("blockedDates", WORDS, "", "dates without the drill: `2026-11-27`, or `2026-12-20..2027-01-03`"),
-            optional("jitter", TextFormats.DURATION, "0s", "the longest delay after a time of cron; at most 1d"),
+            optional(
+                    "jitter",
+                    TextFormats.DURATION,
+                    "0s",
+                    "the longest delay after a time of cron; at most " + JITTER.max()),
             optional(
                     "minGap",
                     TextFormats.duration("0s", "366d"),
@@ -80,7 +89,7 @@ final class DrillSchema {
                     "expireAfter",
                     TextFormats.DURATION,
                     AmountParser.shown(DrillTemplate.Approvals.USUALLY_WITHIN),
-                    "how long a run waits for approvals; 1s to 7d"));
+                    "how long a run waits for approvals; " + EXPIRE_AFTER.expects()));
 
     private static final Section GUARDRAILS = Section.of(
             optional("errorRatio", TextFormats.SHARE, "`maxErrorRatio` of its signals", "of a target that has users"),
@@ -122,7 +131,7 @@ final class DrillSchema {
                     "max",
                     TextFormats.DURATION,
                     "ramp + hold + " + Times.MARGIN_MINUTES + "m",
-                    "time after which users return in any case; at most 1d"));
+                    "time after which users return in any case; at most " + Times.LONGEST.toDays() + "d"));
 
     static final ListOf DRILLS = new ListOf(new ByKind("kind", kinds()), 0, ConfigSchema.LIST_MAX);
 

@@ -53,6 +53,9 @@ public record CdnSpec(
     /** An origin keeps a tenth of its declared capacity free, because an origin at its limit is an outage. */
     public static final int ORIGIN_HEADROOM_BP = 1_000;
 
+    /** With more users, it is no longer a standby. */
+    public static final int WARM_MAX_BP = 1_000;
+
     /**
      * Capacity in requests per second. It limits shares only while the total demand is known.
      *
@@ -151,8 +154,8 @@ public record CdnSpec(
         if (maxShareBp < 0 || maxShareBp > 10 * Shares.WHOLE) {
             throw new IllegalArgumentException("maxShare of " + id + " is " + maxShareBp + " bp, not 0 to 100000");
         }
-        if (warmBp < 0 || warmBp > 1_000) {
-            throw new IllegalArgumentException("warm of " + id + " is " + warmBp + " bp, not 0 to 1000");
+        if (warmBp < 0 || warmBp > WARM_MAX_BP) {
+            throw new IllegalArgumentException("warm of " + id + " is " + warmBp + " bp, not 0 to " + WARM_MAX_BP);
         }
         if (headroomBp < 0 || headroomBp >= Shares.WHOLE) {
             throw new IllegalArgumentException("headroom of " + id + " is " + headroomBp + " bp, not 0 to 9999");

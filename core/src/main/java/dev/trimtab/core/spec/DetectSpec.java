@@ -23,6 +23,12 @@ public record DetectSpec(
 
     public static final int BUDGET_MAX = 1000;
 
+    // Agents get these settings in a message, not through the schema, so the record checks the limits, too.
+    public static final int INTERVAL_MIN_MILLIS = 100;
+    public static final int TIMEOUT_MIN_MILLIS = 10;
+    public static final int FALL_MAX = 100;
+    public static final int RISE_MAX = 1000;
+
     public DetectSpec {
         if (budget < 1 || budget > BUDGET_MAX) {
             throw new IllegalArgumentException("detect: budget is " + budget + ", not 1 to " + BUDGET_MAX);
@@ -30,8 +36,14 @@ public record DetectSpec(
         if (replicas < 0) {
             throw new IllegalArgumentException("detect: replicas is " + replicas);
         }
-        if (interval.toMillis() < 100 || timeout.toMillis() < 10 || fall < 1 || rise < 1 || fall > 100 || rise > 1000) {
-            throw new IllegalArgumentException("detect: interval >= 100ms, timeout >= 10ms, fall 1..100, rise 1..1000");
+        if (interval.toMillis() < INTERVAL_MIN_MILLIS
+                || timeout.toMillis() < TIMEOUT_MIN_MILLIS
+                || fall < 1
+                || rise < 1
+                || fall > FALL_MAX
+                || rise > RISE_MAX) {
+            throw new IllegalArgumentException("detect: interval >= " + INTERVAL_MIN_MILLIS + "ms, timeout >= "
+                    + TIMEOUT_MIN_MILLIS + "ms, fall 1.." + FALL_MAX + ", rise 1.." + RISE_MAX);
         }
     }
 

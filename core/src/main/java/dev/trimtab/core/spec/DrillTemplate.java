@@ -47,7 +47,8 @@ public record DrillTemplate(
         public static final Duration LONGEST = Duration.ofDays(1);
 
         /** What {@link #valid} requires of {@code max}. */
-        public static final String RULE = "must be longer than ramp and hold together, and at most 1d";
+        public static final String RULE =
+                "must be longer than ramp and hold together, and at most " + LONGEST.toDays() + "d";
 
         public static final int RAMP_SECONDS = 0;
 
