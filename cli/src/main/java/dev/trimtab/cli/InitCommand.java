@@ -131,7 +131,7 @@ final class InitCommand extends OfflineCommand {
                         "",
                         page.getHost() + " has no second way: if "
                                 + String.join("", site.cdns().keySet())
-                                + " fails, Trimtab tells you, but cannot move users. Add another CDN, your origin or a static page to `cdns` and `targets`.");
+                                + " fails, Trimtab tells you, but cannot move users. Add another CDN, your origin or a sorry page (`kind: static`) to `cdns` and `targets`.");
             }
             key.filter(Files::notExists)
                     .ifPresent(absent -> output.paragraph(

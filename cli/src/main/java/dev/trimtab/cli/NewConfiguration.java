@@ -31,8 +31,8 @@ public final class NewConfiguration {
     /**
      * For {@code trimtab try}.
      *
-     * @param authority file with the CA of the static page
-     * @param page where the static page listens
+     * @param authority file with the CA of the sorry page
+     * @param page where the sorry page listens
      */
     public String trial(Path authority, String page) {
         boolean alone = site.cdns().size() == 1;

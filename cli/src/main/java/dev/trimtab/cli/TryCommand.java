@@ -19,7 +19,7 @@ import picocli.CommandLine.Option;
                         + " failover would do. Public DNS is not changed, and nothing needs to be configured.",
         footer = {
             "",
-            "While it runs, a key pretends that a CDN fails: only the results of probes change. With one CDN, a static page on"
+            "While it runs, a key pretends that a CDN fails: only the results of probes change. With one CDN, a sorry page on"
                     + " this machine is the second way.",
             "",
             "Example: trimtab try www.example.com --cdn one=one.example.net"

@@ -135,7 +135,7 @@ final class LocalInstallation implements AutoCloseable {
         }
     }
 
-    /** The configuration names the CA of the static page by its absolute path, which changes with the folder. */
+    /** The configuration names the CA of the sorry page by its absolute path, which changes with the folder. */
     private static void correctPath(Path folder) throws IOException {
         Path file = folder.resolve(CONFIGURATION);
         String text = Files.readString(file);
@@ -177,7 +177,7 @@ final class LocalInstallation implements AutoCloseable {
             try {
                 new StandInEdge(
                                 vertx,
-                                "a static page",
+                                "a sorry page",
                                 name.hosts().getFirst().value(),
                                 port,
                                 leaf.certificate(),
@@ -188,7 +188,7 @@ final class LocalInstallation implements AutoCloseable {
                         .join();
             } catch (CompletionException taken) {
                 throw new IOException(
-                        "the static page cannot use port " + port + " ("
+                        "the sorry page cannot use port " + port + " ("
                                 + taken.getMessage() + "): end the other program, or change the port in "
                                 + setup.config(),
                         taken);
@@ -209,7 +209,7 @@ final class LocalInstallation implements AutoCloseable {
                     : cannot;
         }
         TreeMap<String, String> agent = new TreeMap<>(programs.agentVariables(VANTAGE));
-        // Agents send no requests to private addresses, but the static page is on this machine.
+        // Agents send no requests to private addresses, but the sorry page is on this machine.
         String allowed = System.getenv("TRIMTAB_ALLOW_RANGES");
         agent.put(
                 "TRIMTAB_ALLOW_RANGES",

@@ -159,7 +159,7 @@ public final class OwnSite implements SiteDemo {
         void begin() throws IOException, InterruptedException {
             output.report(installation.host() + " is served by "
                     + String.join(" and ", installation.cdns())
-                    + (installation.cdns().size() == 1 ? "; a static page on this machine is the second way" : "")
+                    + (installation.cdns().size() == 1 ? "; a sorry page on this machine is the second way" : "")
                     + ". Public DNS is not changed.");
             output.waiting("Waiting for the first verdicts");
             if (!until(

@@ -203,7 +203,7 @@ public final class RoleMapping {
         return switch (part) {
             case CDN -> "a CDN's role";
             case ORIGIN -> "an origin's role";
-            case STATIC -> "a static page's role";
+            case STATIC -> "a sorry page's role";
         };
     }
 }
