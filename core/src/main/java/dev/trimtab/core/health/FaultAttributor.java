@@ -140,7 +140,7 @@ final class FaultAttributor {
 
     /** Whether the origin cannot be the only cause of an edge's errors, because another edge has far fewer. */
     private boolean hasOwnFault(TargetEvaluation edge) {
-        return hasOwnOutage(edge) || edges.stream().anyMatch(other -> failsFarMore(edge.evidence(), other.evidence()));
+        return hasOwnOutage(edge) || edges.stream().anyMatch(other -> failsFarMore(edge, other));
     }
 
     /**
@@ -157,20 +157,21 @@ final class FaultAttributor {
 
     /** Whether an origin fails far more often than this edge, which may answer from its cache. */
     private boolean outlivesOrigin(TargetEvaluation edge) {
-        return origins.stream()
-                .anyMatch(origin -> origin.failsBehindCdns() && failsFarMore(origin.evidence(), edge.evidence()));
+        return origins.stream().anyMatch(origin -> origin.failsBehindCdns() && failsFarMore(origin, edge));
     }
 
     /**
-     * Twice as often, and beyond chance. The whole window counts, because edges recover from an outage of their origin one after the
-     * other.
+     * Twice as often in a quorum of networks, and beyond chance. The whole window counts, because edges recover from an outage of
+     * their origin one after the other.
      */
-    private static boolean failsFarMore(Evidence one, Evidence other) {
-        boolean lasts =
-                one.present().ratio() > other.present().ratio() && !other.last().allFailed();
+    private static boolean failsFarMore(TargetEvaluation one, TargetEvaluation other) {
+        Evidence better = other.evidence();
+        boolean lasts = one.evidence().present().ratio() > better.present().ratio()
+                && !better.last().allFailed();
+        ProbeCounts worse = one.trimmedWindow();
         return lasts
-                && one.window().ratio() >= 2 * other.window().ratio()
-                && one.window().standardErrorsAbove(other.window()) >= ProbeCounts.BEYOND_CHANCE;
+                && worse.ratio() >= 2 * better.window().ratio()
+                && worse.standardErrorsAbove(better.window()) >= ProbeCounts.BEYOND_CHANCE;
     }
 
     private static boolean twiceAsOften(

@@ -316,13 +316,14 @@ final class TargetEvaluation {
                                 || evidence.window().exceeds(evidence.cleanLimit(), CheckHealth.ALPHA)));
     }
 
+    /** The probes of the window, with the worst networks counted as in {@link Evidence#trimmed}. */
+    ProbeCounts trimmedWindow() {
+        return failureStats.cappedWindow(quorum.networks() - 1);
+    }
+
     /** Whether the probes of the window exceed the clean limit in a quorum of networks, whatever the votes are now. */
     boolean failsInWindow() {
-        return known()
-                && (downOrPartlyFailing()
-                        || failureStats
-                                .cappedWindow(quorum.networks() - 1)
-                                .exceeds(evidence.cleanLimit(), CheckHealth.ALPHA));
+        return known() && (downOrPartlyFailing() || trimmedWindow().exceeds(evidence.cleanLimit(), CheckHealth.ALPHA));
     }
 
     /** The newest probes of each request on the users' path, summed over the vantages. */
