@@ -351,4 +351,16 @@ class JudgingSwitchesTest {
             assertThat(scene.state(A)).as("minute %s", minute).isEqualTo(Verdict.State.UNHEALTHY);
         }
     }
+
+    @Test
+    void a_few_errors_of_the_origin_do_not_explain_two_edges_that_fail_most_requests() {
+        Scene scene = scene(ProbeKind.APPLICATION, ProbeKind.ORIGIN_BEHIND);
+        scene.run(Duration.ofMinutes(40));
+        scene.faults = (v, cdn, kind) -> Fault.of(cdn.equals(Scene.ORIGIN) ? 0.08 : 0.85, FailureClass.STATUS);
+        scene.run(Duration.ofMinutes(5));
+        for (int probe = 0; probe < 30; probe++) {
+            scene.tick();
+            assertThat(scene.state(A)).as("probe %s", probe).isEqualTo(Verdict.State.UNHEALTHY);
+        }
+    }
 }
