@@ -39,7 +39,7 @@
           </execution>
         </executions>
       </plugin>
-      <!-- jte writes its sources anew in every build. With the times of their templates, Maven does not compile them, and all modules after this one, again. -->
+      <!-- jte rewrites its sources in every build, so Maven would recompile this module and all that depend on it. This gives each source the time of its template. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-antrun-plugin</artifactId>

@@ -219,7 +219,7 @@ final class Allocation {
         return moveWithRoom(all, others, UnaryOperator.identity());
     }
 
-    /** Like {@link #moveWithRoom}, but only users who have just arrived at a full target make room. So nobody else moves. */
+    /** Moves only the given users. If a target is full, those who have another choice go there, and leave its room to the rest. */
     List<Users> moveAlone(List<Users> all, Function<Target, List<List<CdnId>>> others) {
         return moveWithRoom(
                 all,

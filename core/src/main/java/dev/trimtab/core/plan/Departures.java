@@ -384,7 +384,8 @@ final class Departures {
 
     /**
      * Whether a drain waits for the verdict on a target. One that has been UNKNOWN only since the drain began may be new, or its
-     * fault may be the reason why the users are still here. One that failed when it last had a verdict needs an override, unless both did.
+     * fault may be the reason why the users are still here. One whose last verdict was a failure needs an override, unless
+     * the same is true of the drained target.
      */
     private static boolean awaitsVerdict(Intervention.Drain drain, Target from, Target to) {
         return (to.is(Verdict.State.UNKNOWN)

@@ -32,7 +32,7 @@ public final class Planner {
     /** A part of this size waits only for {@link #LARGE_AFTER}. */
     private static final int LARGE_BP = 2_000;
 
-    /** A cache that many users fill makes room for more of them every second. That must not cause a write each time. */
+    /** Pause between large parts of a move. Without it, a cache that warms up quickly would cause a write every few seconds. */
     private static final Duration LARGE_AFTER = Duration.ofSeconds(10);
 
     /** Smaller moves wait. */

@@ -69,7 +69,7 @@ public final class TargetComparison {
     /** Larger than {@link #OVER}: an error only delays a move until the next failed probe. */
     private static final double JUST_ENDED = 0.05;
 
-    /** Smaller than {@link #OVER}: a drain or pin that is let through once keeps its users on the failing target. */
+    /** Stricter than {@link #OVER}, because a drain or pin that is written by mistake keeps users on the failing target. */
     private static final double CERTAINLY_OVER = 0.0001;
 
     /** With the default interval, this brings enough probes to compare two edges with errors. */

@@ -103,14 +103,14 @@ public record TargetStates(SortedMap<Key, StateWithRelapses> byRegionAndCdn) {
     }
 
     /**
-     * When the present fault of a target began; empty if it has none. A fault with many errors lasts while the verdict is better by
-     * chance.
+     * When the present fault of a target began; empty if it has none. While it has many errors, a DEGRADED or HEALTHY verdict
+     * does not end the fault.
      */
     private Optional<Instant> failingSince(Verdict verdict) {
         if (verdict.state().usable() && !TargetComparison.hasManyErrors(verdict)) {
             return Optional.empty();
         }
-        // Only the verdict shows a fault while users cannot leave, as in a freeze.
+        // A fault is stored only after users have left. Until then, as in a freeze, its time comes from the verdict.
         Optional<Instant> seen = verdict.state() == Verdict.State.UNKNOWN
                 ? Optional.of(verdict.sameUseSince()).filter(any -> verdict.lostWhileFailing())
                 : Optional.of(verdict.since());
