@@ -10,12 +10,10 @@ import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.plan.Move;
 import dev.trimtab.core.plan.NextMove;
 import dev.trimtab.core.plan.Plan;
-import dev.trimtab.core.plan.Planner;
 import dev.trimtab.core.plan.Situation;
 import dev.trimtab.core.plan.TargetMemory;
 import dev.trimtab.core.plan.TargetState;
 import dev.trimtab.core.plan.TargetStates;
-import dev.trimtab.core.plan.Why;
 import dev.trimtab.core.port.PlanStore;
 import dev.trimtab.core.records.DriftDecision;
 import dev.trimtab.core.records.Publication;
@@ -41,7 +39,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -110,7 +107,7 @@ public final class Reconciler {
         NameState state = WaitingPlan.reviewed(known.upTo(input.now()), input);
         Decider.Input asked = asked(state, input);
         Decider.Outcome outcome = decideAlone(state, asked);
-        return new Candidate(state, input, asked, outcome, originsToOpen(asked, outcome));
+        return new Candidate(state, input, asked, outcome, originsToOpen(asked, outcome.situation()));
     }
 
     /** For a dry run; see {@link Decider#decideCommand}. */
@@ -134,12 +131,12 @@ public final class Reconciler {
         return state.keptFor()
                 .flatMap(before ->
                         Decider.keptAgain(asked, before, state.decision().orElseThrow()))
-                .orElseGet(() -> Decider.decide(alone(asked, asked.situation())));
+                .orElseGet(() -> Decider.decide(alone(asked)));
     }
 
-    private static Decider.Input alone(Decider.Input asked, Situation situation) {
+    private static Decider.Input alone(Decider.Input asked) {
         SafetyContext context = asked.context().withFailovers(RecentFailovers.ALONE);
-        return new Decider.Input(situation, asked.changes(), context, asked.approved(), asked.fence());
+        return new Decider.Input(asked.situation(), asked.changes(), context, asked.approved(), asked.fence());
     }
 
     /** Second half: the decision with regard to the names that were decided before, and what follows from it. */
@@ -188,33 +185,25 @@ public final class Reconciler {
         return false;
     }
 
-    /**
-     * Origins behind gates that have users, or would get some if their gates were open. A gate is opened only for a name that
-     * may be written.
-     */
-    private static SortedSet<CdnId> originsToOpen(Decider.Input asked, Decider.Outcome outcome) {
-        Situation situation = outcome.situation();
-        if (situation.gates().isEmpty()) {
+    /** Origins behind gates that have users, or would get some with the next write if their gates were open. */
+    private static SortedSet<CdnId> originsToOpen(Decider.Input asked, Situation situation) {
+        if (situation.gates().isEmpty() || situation.current().isEmpty()) {
             return Collections.emptySortedSet();
         }
-        NameSpec name = situation.name();
-        if (automated(name, situation.interventions())) {
-            return Planner.originsToOpen(situation, Set.of(Why.values()), allowedWithOpenGates(asked, outcome));
-        }
-        boolean commands =
-                name.steered() && !Decider.frozen(name, Optional.empty(), Move.OPERATOR, situation.interventions());
-        return Planner.originsToOpen(situation, commands ? Set.of(Why.OPERATOR) : Set.of(), Optional.empty());
+        Decision open =
+                Decider.decide(asked.withoutWaits(situation.withOpenGates())).decision();
+        boolean automated = automated(situation.name(), situation.interventions());
+        boolean follows = open.writes()
+                || open.disposition() == Decision.Disposition.AWAIT_APPROVAL
+                || (automated && heldForSomeTime(open, situation.spec()));
+        return situation.originsToOpen((follows ? open.wanted() : situation.current()).orElseThrow(), automated);
     }
 
-    /** Users whom a custom rule keeps off an edge may need the origin. The planner alone does not see that. */
-    private static Optional<Plan> allowedWithOpenGates(Decider.Input asked, Decider.Outcome outcome) {
-        Situation situation = outcome.situation();
-        if (situation.spec().safetyRules().isEmpty() || outcome.tried().isEmpty()) {
-            return Optional.empty();
-        }
-        Decision decision =
-                Decider.decide(alone(asked, situation.withOpenGates())).decision();
-        return decision.holds() ? Optional.empty() : decision.wanted();
+    /** Whether a custom rule holds a plan until its condition has lasted. That condition may need the open gate. */
+    private static boolean heldForSomeTime(Decision decision, Spec spec) {
+        return spec.safetyRules().stream()
+                .filter(rule -> !rule.lasting().isZero())
+                .anyMatch(rule -> decision.heldBy().map(RuleResult::rule).equals(Optional.of(rule.id())));
     }
 
     /** Whether mode and freezes let automation write the name. */

@@ -1,6 +1,5 @@
 package dev.trimtab.core.plan;
 
-import dev.trimtab.core.gate.OriginGate;
 import dev.trimtab.core.intervention.Intervention;
 import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.RegionId;
@@ -16,12 +15,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Proposes moves of users, for one {@link Why} at a time. A proposal starts from the published shares and contains only what
@@ -168,40 +164,6 @@ public final class Planner {
                             .isEmpty())
                     .toList();
         }
-    }
-
-    /**
-     * Origins behind gates that have users, or would get some.
-     *
-     * @param writable the reasons for which the name may get other shares
-     * @param allowed what custom rules would allow if the gates were open
-     */
-    public static SortedSet<CdnId> originsToOpen(Situation situation, Set<Why> writable, Optional<Plan> allowed) {
-        TreeSet<CdnId> used = new TreeSet<>();
-        if (situation.current().isPresent()) {
-            Planner planner = new Planner(situation.withOpenGates());
-            Plan plan = Stream.of(Why.FAILOVER, Why.OPERATOR, Why.REBALANCE)
-                    .filter(writable::contains)
-                    .flatMap(why -> planner.propose(why, Refused.NOTHING).stream())
-                    .map(Proposal::plan)
-                    .findFirst()
-                    .orElse(situation.current().get());
-            situation.allTargets().stream()
-                    .filter(target -> situation.gates().containsKey(target.cdn())
-                            && target.spec().veto().isEmpty())
-                    .filter(target -> Stream.concat(Stream.of(plan), allowed.stream())
-                                    .flatMap(one -> one.shares().values().stream())
-                                    .anyMatch(shares -> shares.of(target.cdn()) > 0)
-                            || (writable.contains(Why.RELIEF) && keepsOpening(situation, target)))
-                    .forEach(target -> used.add(target.cdn()));
-        }
-        return used;
-    }
-
-    /** Whether a gate is opening while users still get errors. The verdict on a partial fault changes faster than a gate opens. */
-    private static boolean keepsOpening(Situation situation, Target origin) {
-        return situation.gates().get(origin.cdn()) instanceof OriginGate.Opening
-                && situation.probed(origin.region()).anyMatch(from -> from.heldBp() > 0 && from.failsPartly());
     }
 
     /**

@@ -23,8 +23,11 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -179,6 +182,45 @@ public record Situation(
                 targetStates,
                 new TreeMap<>(),
                 now);
+    }
+
+    /** A copy without a last change, so that no pause follows it. */
+    public Situation longUnchanged() {
+        return new Situation(
+                spec,
+                name,
+                regions,
+                verdicts,
+                interventions,
+                current,
+                Optional.empty(),
+                targetStates,
+                division,
+                signals,
+                gates,
+                now);
+    }
+
+    /**
+     * Origins behind gates that a plan uses.
+     *
+     * @param automated whether automation may write the name
+     */
+    public SortedSet<CdnId> originsToOpen(Plan plan, boolean automated) {
+        return allTargets().stream()
+                .filter(to -> gates.containsKey(to.cdn()) && to.spec().veto().isEmpty())
+                .filter(to -> plan.shares().values().stream().anyMatch(shares -> shares.of(to.cdn()) > 0)
+                        || keepsOpening(to, automated))
+                .map(Target::cdn)
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    /** Whether a gate is opening while users still wait to leave a target. Verdicts and room change faster than a gate opens. */
+    private boolean keepsOpening(Target origin, boolean automated) {
+        return gates.get(origin.cdn()) instanceof OriginGate.Opening
+                && probed(origin.region())
+                        .filter(from -> from.heldBp() > 0)
+                        .anyMatch(from -> from.drained() || (automated && (from.unhealthy() || from.failsPartly())));
     }
 
     /** A copy in which every target works and none is drained. */

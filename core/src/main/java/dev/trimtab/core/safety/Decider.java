@@ -23,6 +23,7 @@ import dev.trimtab.core.spec.NameSpec;
 import dev.trimtab.core.spec.SafetyRuleSpec;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -73,6 +74,17 @@ public final class Decider {
         public SafetyReview.Input review(Optional<Plan> before, Plan wanted, Move move) {
             Set<String> overridden = move == Move.OPERATOR ? overridden(before, wanted) : Set.of();
             return new SafetyReview.Input(situation, before, wanted, move, changes, overridden, context);
+        }
+
+        /** For another situation, as if this controller led, and neither providers, other names nor the last change made a move wait. */
+        public Input withoutWaits(Situation other) {
+            SafetyContext alone = SafetyContext.of(
+                            context.signals(),
+                            RecentFailovers.ALONE,
+                            Collections.emptySortedSet(),
+                            context.evidenceAt())
+                    .satisfied(context.satisfiedSince());
+            return new Input(other.longUnchanged(), changes, alone, approved, Optional.of(fence.orElse(0L)));
         }
 
         private List<RuleResult> examine(Planner.Proposal moves) {

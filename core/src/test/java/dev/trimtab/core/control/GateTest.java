@@ -19,8 +19,10 @@ import dev.trimtab.core.name.Shares;
 import dev.trimtab.core.port.DnsProvider;
 import dev.trimtab.core.records.Capabilities;
 import dev.trimtab.core.spec.CdnSpec;
+import dev.trimtab.core.spec.Fact;
 import dev.trimtab.core.spec.FailureClass;
 import dev.trimtab.core.spec.NameSpec.RecordType;
+import dev.trimtab.core.spec.SafetyRuleSpec;
 import dev.trimtab.fake.FakeDnsProvider;
 import java.time.Duration;
 import java.time.Instant;
@@ -58,6 +60,23 @@ class GateTest {
         world.run(Duration.ofSeconds(5));
         assertThat(world.published().of(ORIGIN)).isEqualTo(1_800);
         assertThat(world.gate.openings()).isEqualTo(1);
+    }
+
+    @Test
+    void a_gate_is_opened_although_a_rule_waits_for_a_healthy_target() {
+        World world = new World().with(origin(GATED));
+        world.fail(ORIGIN, FailureClass.CONNECT);
+        world.run(Duration.ofSeconds(40));
+        world.configure(List.of(new SafetyRuleSpec(
+                "one-works",
+                Fact.TARGETS_HEALTHY,
+                Optional.empty(),
+                SafetyRuleSpec.Bound.AT_LEAST,
+                1,
+                Duration.ofMinutes(1))));
+        bothEdges(world);
+        world.run(Duration.ofSeconds(20));
+        assertThat(world.gate.isOpen()).isTrue();
     }
 
     @Test

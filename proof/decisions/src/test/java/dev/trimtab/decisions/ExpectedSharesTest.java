@@ -2989,6 +2989,45 @@ class ExpectedSharesTest {
                 """)).containsOnlyKeys("a");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"", "1m freeze f everything until 30m"})
+    void a_gate_stays_closed_for_a_drain_that_a_custom_rule_keeps_off_the_origin(String freeze) {
+        assertThat(Judge.run(CaseText.read("""
+                region default 100%%
+                edge a weight=50
+                edge b weight=50 capacity=60%%
+                origin o gate atMost=1%%
+                %s
+                2m drain d a * until 30m
+                end 4m
+                """.formatted(freeze))).gates()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"fail a 100% *", "drain d a * until 1h"})
+    void a_gate_opens_once_during_a_move_in_parts(String event) {
+        assertThat(Judge.run(CaseText.read("""
+                region default 100%%
+                edge a weight=100 warm=95%% cold=20%%
+                edge b capacity=75%% warm=95%% cold=10%%
+                origin o gate capacity=40%%
+                1m %s
+                end 8m
+                """.formatted(event))).gates()).hasSize(1);
+    }
+
+    @Test
+    void a_gate_opens_while_the_provider_refuses_writes() {
+        assertThat(Judge.run(CaseText.read("""
+                region default 100%
+                edge a weight=100
+                origin o gate
+                10s api dns1 fails
+                6m fail a 100% *
+                end 7m
+                """)).gates()).hasSize(1);
+    }
+
     private static Map<String, Integer> lastSharesIn(String region, String text) {
         return Judge.run(CaseText.read("region default 50%\n" + text)).shares().stream()
                 .filter(answer -> answer.region().equals(region))
