@@ -306,7 +306,7 @@ public final class Reconciler {
 
     private static DesiredRecords desired(Candidate candidate, NameState state, Publication publication) {
         StepInput input = candidate.input();
-        UnverifiedTargets targets = UnverifiedTargets.of(input.spec(), input.name(), input.verdicts());
+        UnverifiedTargets targets = UnverifiedTargets.of(candidate.outcome().situation());
         boolean byOperator = byOperator(input, state, publication);
         boolean mayArriveLate = input.now().isBefore(publication.at().plus(Synchronizer.LATE_MAX));
         return new DesiredRecords(

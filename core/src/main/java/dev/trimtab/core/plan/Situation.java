@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -397,6 +398,11 @@ public record Situation(
 
     public boolean pinned(RegionId region) {
         return pin(region).isPresent();
+    }
+
+    /** The targets that must get no more users, see {@link Target#avoided}. */
+    public Set<TargetStates.Key> avoided() {
+        return allTargets().stream().filter(Target::avoided).map(Target::key).collect(Collectors.toSet());
     }
 
     /** Whether a freeze holds this for the name. */

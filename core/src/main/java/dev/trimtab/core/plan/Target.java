@@ -243,6 +243,17 @@ record Target(Situation situation, RegionId region, CdnId cdn) {
                         .anyMatch(other -> !situation.targetStates().failedBefore(other.verdict(), drains.getFirst()));
     }
 
+    /** Whether it is down, or is a sorry page while all other targets work. Not if an operator knew that when pinning the region. */
+    boolean avoided() {
+        Optional<Intervention.Pin> pin = situation.pin(region);
+        if (sorryPage()) {
+            return pin.isEmpty() && situation.probed(region).allMatch(Target::usable);
+        }
+        return unhealthy()
+                && pin.filter(set -> situation.targetStates().failedBefore(verdict(), set))
+                        .isEmpty();
+    }
+
     /** Why it may not get more users; empty when it may. */
     Optional<String> barred() {
         return spec().veto()

@@ -8,6 +8,7 @@ import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.plan.Move;
 import dev.trimtab.core.plan.TargetState;
 import dev.trimtab.core.plan.TargetStates;
+import dev.trimtab.core.records.Change;
 import dev.trimtab.core.records.DriftDecision;
 import dev.trimtab.core.records.Generation;
 import dev.trimtab.core.records.Publication;
@@ -16,7 +17,9 @@ import dev.trimtab.core.spec.NameSpec;
 import dev.trimtab.core.spec.PublishSpec;
 import dev.trimtab.core.spec.TargetSpec;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 
 /**
@@ -46,6 +49,9 @@ public record DesiredRecords(
         PublishSpec.Drift driftPolicy,
         SortedMap<ProviderId, DriftDecision> drift,
         boolean settled) {
+    /** Providers round shares by less than this. */
+    private static final int NOTICEABLE_BP = 100;
+
     /** What may be done with the records at the providers. */
     public enum Access {
         WRITE,
@@ -133,6 +139,33 @@ public record DesiredRecords(
      */
     boolean urgentAfter(ServedShares served) {
         return publication.move() == Move.ESCAPE || publication.move() == Move.OPERATOR || relieves(served);
+    }
+
+    /**
+     * Why a change waits: it would move users only to targets that are {@link UnverifiedTargets#avoided}. A drain, a pin or the mode may
+     * keep a plan that is older than a fault. A provider that is behind, or another writer, then serves users better. Empty records and
+     * unknown addresses are always replaced, because no target loses users then.
+     */
+    Optional<String> toFailingTarget(Change change) {
+        ServedShares before = ServedShares.of(change.from());
+        ServedShares after = ServedShares.of(change.wanted());
+        Set<TargetStates.Key> gaining = new HashSet<>();
+        Set<TargetStates.Key> losing = new HashSet<>();
+        for (RegionId region : publication.plan().shares().keySet()) {
+            for (TargetSpec target : name.targets()) {
+                int gainBp = after.shareBp(region, target.answer()) - before.shareBp(region, target.answer());
+                if (Math.abs(gainBp) >= NOTICEABLE_BP) {
+                    (gainBp > 0 ? gaining : losing).add(new TargetStates.Key(region, target.cdn()));
+                }
+            }
+        }
+        boolean worse = !gaining.isEmpty()
+                && targets.avoided().containsAll(gaining)
+                && !targets.avoided().containsAll(losing);
+        return worse
+                ? Optional.of(
+                        "records stay unchanged: the plan would only move users to a failing target or a sorry page")
+                : Optional.empty();
     }
 
     /** Whether the served records send users to a failing target and the plan does not. */

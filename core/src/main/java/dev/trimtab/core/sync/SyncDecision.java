@@ -280,6 +280,10 @@ record SyncDecision(
             Intervention.Claim claim = release.get().claim();
             return waits(FOLLOWED_EVERY, "released by " + claim.actor() + ": " + claim.reason());
         }
+        Optional<String> harmful = desired.toFailingTarget(change);
+        if (harmful.isPresent()) {
+            return waits(FOLLOWED_EVERY, harmful.get());
+        }
         if (hold.isEmpty()) {
             return new Next.Read(Source.HOLDS, priority(change), List.of());
         }

@@ -3,12 +3,13 @@ package dev.trimtab.core.sync;
 import dev.trimtab.core.health.Verdict;
 import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.RegionId;
+import dev.trimtab.core.plan.Situation;
+import dev.trimtab.core.plan.TargetStates;
 import dev.trimtab.core.records.RecordSet;
 import dev.trimtab.core.records.Snapshot;
 import dev.trimtab.core.spec.Answer;
 import dev.trimtab.core.spec.CdnKind;
 import dev.trimtab.core.spec.NameSpec;
-import dev.trimtab.core.spec.Spec;
 import dev.trimtab.core.spec.TargetSpec;
 import java.util.Collection;
 import java.util.HashSet;
@@ -29,14 +30,18 @@ import java.util.stream.Collectors;
  * @param doubted CDNs that fail in the region, or that work in no region as far as known; their addresses are not added
  *     to the answers there. Sorry pages have no verdict and do not count
  * @param failing CDNs that fail in the region according to a quorum; users must leave them
+ * @param avoided targets that must get no more users, whatever an earlier plan says
  */
 public record UnverifiedTargets(
-        SortedMap<RegionId, SortedSet<CdnId>> doubted, SortedMap<RegionId, SortedSet<CdnId>> failing) {
+        SortedMap<RegionId, SortedSet<CdnId>> doubted,
+        SortedMap<RegionId, SortedSet<CdnId>> failing,
+        Set<TargetStates.Key> avoided) {
     /** When every target works. */
-    public static final UnverifiedTargets NONE = new UnverifiedTargets(new TreeMap<>(), new TreeMap<>());
+    public static final UnverifiedTargets NONE = new UnverifiedTargets(new TreeMap<>(), new TreeMap<>(), Set.of());
 
-    public static UnverifiedTargets of(
-            Spec spec, NameSpec name, SortedMap<RegionId, SortedMap<CdnId, Verdict>> verdicts) {
+    public static UnverifiedTargets of(Situation situation) {
+        NameSpec name = situation.name();
+        SortedMap<RegionId, SortedMap<CdnId, Verdict>> verdicts = situation.verdicts();
         if (allWork(name, verdicts)) {
             return NONE;
         }
@@ -58,10 +63,10 @@ public record UnverifiedTargets(
                 region,
                 name.targets().stream()
                         .map(TargetSpec::cdn)
-                        .filter(cdn -> spec.cdn(cdn).kind() != CdnKind.STATIC)
+                        .filter(cdn -> situation.spec().cdn(cdn).kind() != CdnKind.STATIC)
                         .filter(cdn -> !working.contains(cdn) || failingHere.contains(cdn))
                         .collect(Collectors.toCollection(TreeSet::new))));
-        return new UnverifiedTargets(doubted, failing);
+        return new UnverifiedTargets(doubted, failing, situation.avoided());
     }
 
     private static boolean allWork(NameSpec name, SortedMap<RegionId, SortedMap<CdnId, Verdict>> verdicts) {

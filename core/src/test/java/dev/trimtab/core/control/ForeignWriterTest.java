@@ -98,6 +98,23 @@ class ForeignWriterTest {
     }
 
     @Test
+    void a_manual_failover_is_corrected_only_after_the_cdn_has_recovered() {
+        world.configure(Automation.RECOMMEND);
+        world.fail(World.B, FailureClass.STATUS);
+        world.run(Duration.ofSeconds(10));
+
+        overwrite();
+        world.run(Synchronizer.REREAD_EVERY.plusSeconds(5));
+
+        assertThat(world.provider.look(World.WWW).answers()).hasSize(1);
+        assertThat(world.view().syncStatuses().get(World.DNS).trouble()).contains("to a failing target");
+
+        world.repair(World.B);
+        world.run(Duration.ofSeconds(30));
+        assertThat(world.provider.look(World.WWW).answers()).hasSize(2);
+    }
+
+    @Test
     void a_new_leader_restores_the_plan_with_its_own_fence() {
         world.restart();
         world.run(Duration.ofSeconds(5));

@@ -21,6 +21,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -50,7 +51,7 @@ class DesiredRecordsTest {
                 DesiredRecords.Access.WRITE,
                 false,
                 Optional.of(Instant.EPOCH),
-                new UnverifiedTargets(new TreeMap<>(), new TreeMap<>(Map.of(RegionId.DEFAULT, bad))),
+                new UnverifiedTargets(new TreeMap<>(), new TreeMap<>(Map.of(RegionId.DEFAULT, bad)), Set.of()),
                 PublishSpec.Drift.CORRECT,
                 new TreeMap<>(),
                 true);

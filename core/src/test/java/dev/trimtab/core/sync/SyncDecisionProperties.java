@@ -40,6 +40,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -324,7 +325,7 @@ class SyncDecisionProperties {
                     random.nextInt(6) == 0 ? DesiredRecords.Access.READ_ONLY : DesiredRecords.Access.WRITE,
                     byOperator,
                     usually(() -> NOW.minusMillis(random.nextInt(6_000))),
-                    new UnverifiedTargets(new TreeMap<>(), new TreeMap<>(Map.of(RegionId.DEFAULT, failing))),
+                    new UnverifiedTargets(new TreeMap<>(), new TreeMap<>(Map.of(RegionId.DEFAULT, failing)), Set.of()),
                     any(PublishSpec.Drift.values()),
                     random.nextBoolean()
                             ? new TreeMap<>()

@@ -2990,6 +2990,105 @@ class ExpectedSharesTest {
     }
 
     @ParameterizedTest
+    @ValueSource(strings = {"drain d a * until 30m", "pin p * b=100% until 30m"})
+    void a_provider_that_is_behind_follows_a_command_only_after_its_destination_has_recovered(String command) {
+        String text = """
+                edge a weight=50
+                edge b weight=50
+                provider dns1 powerdns
+                provider dns2 powerdns
+                1m api dns2 fails
+                2m %s
+                3m fail b 100%% *
+                4m api dns2 works
+                6m fail b 0%% *
+                """.formatted(command);
+        assertThat(lastSharesAt("dns2", text + "end 6m")).containsOnlyKeys("a", "b");
+        assertThat(lastSharesAt("dns2", text + "end 8m")).containsOnlyKeys("b");
+    }
+
+    @Test
+    void a_fault_in_one_region_keeps_no_drain_of_another_from_a_provider_that_is_behind() {
+        assertThat(lastSharesAt("dns2", """
+                region de 0%
+                edge a weight=50
+                edge b weight=50
+                provider dns1 powerdns
+                provider dns2 powerdns
+                1m api dns2 fails
+                2m drain d a de until 30m
+                3m fail b 100% de
+                4m api dns2 works
+                5m drain e b default until 30m
+                end 6m
+                """)).containsOnlyKeys("a");
+    }
+
+    @Test
+    void a_provider_that_is_behind_gets_no_sorry_page_after_the_outage() {
+        assertThat(lastSharesAt("dns2", """
+                settings default automation=recommend
+                edge a weight=50
+                edge b weight=50
+                static s
+                provider dns1 powerdns
+                provider dns2 powerdns
+                10s approve
+                1m api dns2 fails
+                2m fail a 100% *
+                2m fail b 100% *
+                5m approve
+                6m fail a 0% *
+                6m fail b 0% *
+                8m api dns2 works
+                end 11m
+                """)).containsOnlyKeys("a", "b");
+    }
+
+    @Test
+    void a_small_share_of_a_dead_cdn_keeps_no_plan_from_a_provider_that_is_behind() {
+        assertThat(lastSharesAt("dns2", """
+                edge a weight=100
+                edge b
+                edge c
+                provider dns1 powerdns
+                provider dns2 powerdns
+                1m api dns2 fails
+                2m pin p * b=5%,c=95% until 30m
+                3m fail b 100% *
+                4m api dns2 works
+                end 5m
+                """)).containsOnlyKeys("b", "c");
+    }
+
+    @Test
+    void a_pin_to_a_sorry_page_is_written_although_all_cdns_work() {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50
+                static s
+                1m pin p * a=10%,s=90% until 30m
+                end 2m
+                """)).isEqualTo(Map.of("a", 1_000, "s", 9_000));
+    }
+
+    @Test
+    void a_pin_to_a_cdn_that_was_known_to_fail_reaches_a_provider_that_is_behind() {
+        assertThat(lastSharesAt("dns2", """
+                edge a weight=50
+                edge b weight=50
+                provider dns1 powerdns
+                provider dns2 powerdns
+                1m api dns2 fails
+                1m freeze f everything until 30m
+                2m fail b 100% *
+                3m pin p * a=10%,b=90% until 30m
+                4m api dns2 works
+                end 5m
+                """)).isEqualTo(Map.of("a", 1_000, "b", 9_000));
+    }
+
+    @ParameterizedTest
     @ValueSource(strings = {"", "1m freeze f everything until 30m"})
     void a_gate_stays_closed_for_a_drain_that_a_custom_rule_keeps_off_the_origin(String freeze) {
         assertThat(Judge.run(CaseText.read("""
@@ -3026,6 +3125,15 @@ class ExpectedSharesTest {
                 6m fail a 100% *
                 end 7m
                 """)).gates()).hasSize(1);
+    }
+
+    private static Map<String, Integer> lastSharesAt(String provider, String text) {
+        return Judge.run(CaseText.read("region default 100%\n" + text)).shares().stream()
+                .filter(answer ->
+                        answer.provider().equals(provider) && answer.region().equals("default"))
+                .toList()
+                .getLast()
+                .bp();
     }
 
     private static Map<String, Integer> lastSharesIn(String region, String text) {
