@@ -349,16 +349,18 @@ public final class Decider {
             }
             Interventions older = new Interventions(inForce);
             List<Intervention> accepted = new ArrayList<>();
-            Optional<Decision> held = Optional.empty();
-            for (RegionId region : situation.regions()) {
+            List<RegionId> regions = situation.regions().stream()
+                    .filter(region -> covers(one, region))
+                    .toList();
+            for (RegionId region : regions) {
                 Optional<Decision> hold = held(one, region, older);
-                held = held.or(() -> hold);
-                if (hold.isEmpty() && covers(one, region)) {
+                if (hold.isEmpty()) {
                     accepted.add(one.in(situation.name().name(), region));
+                } else if (!heldInterventions.containsKey(one) && !replaced(one, region)) {
+                    heldInterventions.putFirst(one, hold.get());
                 }
             }
-            held.ifPresent(decision -> heldInterventions.putFirst(one, decision));
-            inForce.addAll(0, held.isPresent() ? accepted : List.of(one));
+            inForce.addAll(0, accepted.size() < regions.size() ? accepted : List.of(one));
         }
         return new Interventions(inForce);
     }
@@ -377,9 +379,7 @@ public final class Decider {
             return LastEdge.against(drain, situation.with(older), region)
                     .flatMap(hold -> refused(situation.withoutRemovedRegions(), List.of(hold)));
         }
-        if (one instanceof Intervention.Pin pin
-                && newest(pin, region)
-                && !pin.shares().equals(current.in(region))) {
+        if (one instanceof Intervention.Pin pin && !pin.shares().equals(current.in(region))) {
             // Users of removed CDNs in other regions go with the same write.
             Plan before = planner.base().with(region, current.in(region));
             Plan asked = before.with(region, pin.shares());
@@ -431,8 +431,13 @@ public final class Decider {
                 : Optional.of("has many errors now").filter(any -> TargetComparison.hasManyErrors(verdict));
     }
 
-    private boolean newest(Intervention.Pin pin, RegionId region) {
-        return situation.interventions().pinOf(situation.name().name(), region).equals(Optional.of(pin));
+    /** Whether a newer pin replaces this one. It is checked all the same, because it applies while the newer one is held. */
+    private boolean replaced(Intervention one, RegionId region) {
+        return one instanceof Intervention.Pin
+                && !situation
+                        .interventions()
+                        .pinOf(situation.name().name(), region)
+                        .equals(Optional.of(one));
     }
 
     /** A decision with this disposition, unless one of the results holds it. */

@@ -3073,6 +3073,20 @@ class ExpectedSharesTest {
     }
 
     @Test
+    void an_older_pin_that_waits_behind_a_held_one_stops_no_failover() {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50
+                1m api dns1 fails
+                1m10s pin p * a=10%,b=90% until 30m
+                1m20s pin q * a=20%,b=80% until 30m
+                1m30s fail b 100% *
+                2m api dns1 works
+                end 4m
+                """)).containsOnlyKeys("a");
+    }
+
+    @Test
     void a_pin_to_a_cdn_that_was_known_to_fail_reaches_a_provider_that_is_behind() {
         assertThat(lastSharesAt("dns2", """
                 edge a weight=50
