@@ -194,7 +194,10 @@ final class Departures {
                 .toList();
         Optional<Target> awaited =
                 order.stream().skip(ready.size()).findFirst().flatMap(to -> awaitedEdge(order, to, unproven));
-        List<List<CdnId>> to = ranked(unproven.negate().and(ready::contains));
+        Predicate<Target> takes = unproven.negate().and(ready::contains);
+        // With one answer, all users go to an edge even if it is too small, see Planner.overloaded.
+        boolean toEdge = situation.oneAnswer() && ready.stream().anyMatch(takes.and(Target::edge));
+        List<List<CdnId>> to = ranked(takes.and(other -> !(toEdge && other.sorryPage())));
         return leave(from, from.heldBp(), to, () -> Optional.of(keeps + whyStay(from, awaited)));
     }
 

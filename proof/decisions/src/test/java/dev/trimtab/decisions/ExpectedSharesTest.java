@@ -3087,6 +3087,21 @@ class ExpectedSharesTest {
     }
 
     @Test
+    void with_one_answer_a_late_failover_prefers_a_small_cdn_to_the_sorry_page() {
+        assertThat(lastShares("""
+                settings default automation=recommend
+                edge a weight=100
+                edge b capacity=60%
+                static s
+                provider dns1 rfc2136
+                10s approve
+                2m fail a 100% *
+                5m approve
+                end 6m
+                """)).containsOnlyKeys("b");
+    }
+
+    @Test
     void a_pin_to_a_cdn_that_was_known_to_fail_reaches_a_provider_that_is_behind() {
         assertThat(lastSharesAt("dns2", """
                 edge a weight=50
