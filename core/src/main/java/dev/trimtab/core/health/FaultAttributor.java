@@ -93,7 +93,7 @@ final class FaultAttributor {
 
     private Finding edge(TargetEvaluation edge) {
         if (originAtFault(edge) && !hasOwnFault(edge)) {
-            if (edge.state().usable() && (edges.stream().anyMatch(this::hasOwnFault) || outlivesOrigin(edge))) {
+            if (edge.state().usable() && (edges.stream().anyMatch(this::hasOwnFault) || betterThanOrigin(edge))) {
                 // It stays usable, because it serves users better than another target.
                 return new Finding(edge.state(), Attribution.ORIGIN, originReason(edge));
             }
@@ -156,13 +156,13 @@ final class FaultAttributor {
     }
 
     /** Whether an origin fails far more often than this edge, which may answer from its cache. */
-    private boolean outlivesOrigin(TargetEvaluation edge) {
+    private boolean betterThanOrigin(TargetEvaluation edge) {
         return origins.stream().anyMatch(origin -> origin.failsBehindCdns() && failsFarMore(origin, edge));
     }
 
     /**
      * Twice as often in a quorum of networks, and beyond chance. The whole window counts, because edges recover from an outage of
-     * their origin one after the other.
+     * their origin one after the other. A small difference is certain only after more probes.
      */
     private static boolean failsFarMore(TargetEvaluation one, TargetEvaluation other) {
         Evidence better = other.evidence();
@@ -171,7 +171,10 @@ final class FaultAttributor {
         ProbeCounts worse = one.trimmedWindow();
         return lasts
                 && worse.ratio() >= 2 * better.window().ratio()
-                && worse.standardErrorsAbove(better.window()) >= ProbeCounts.BEYOND_CHANCE;
+                && Math.max(
+                                worse.standardErrorsAbove(better.window()),
+                                one.evidence().trimmed().standardErrorsAbove(better.trimmed()))
+                        >= ProbeCounts.BEYOND_CHANCE;
     }
 
     private static boolean twiceAsOften(

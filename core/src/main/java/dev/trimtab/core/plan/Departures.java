@@ -6,6 +6,7 @@ import dev.trimtab.core.health.Verdict;
 import dev.trimtab.core.intervention.Intervention;
 import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.RegionId;
+import dev.trimtab.core.name.Shares;
 import dev.trimtab.core.spec.DetectSpec;
 import dev.trimtab.core.spec.FailbackSpec;
 import java.time.Duration;
@@ -542,17 +543,13 @@ final class Departures {
 
     /** {@link #reducedBp} leaves the users of a standby to a return. That takes many steps, so they move to a healthy standby meanwhile. */
     private Optional<Departure> toOtherStandby(Target from, Predicate<Target> takes) {
-        return degradedStandby(from) && !situation.oneAnswer()
+        return from.standby() && from.failsPartly() && !situation.oneAnswer()
                 ? reduce(
                         from,
                         0,
                         takes.and(to -> to.weight() == 0 && to.in() && to.healthy() && !to.ending()),
                         Optional::empty)
                 : Optional.empty();
-    }
-
-    private static boolean degradedStandby(Target from) {
-        return from.standby() && from.failsPartly();
     }
 
     private Optional<String> heldBySignal(Target from, Predicate<Target> better) {
@@ -623,7 +620,7 @@ final class Departures {
         boolean large = anyAlternative(from, TargetComparison::large);
         int held = from.heldBp();
         if (!inSteps(from)) {
-            return large || standbyFailsWithoutReturn(from) ? 0 : held;
+            return large ? 0 : failsWithoutReturn(from) ? afterStepBp(from) : held;
         }
         int configured = from.configuredBp();
         int step = Math.max(situation.failback().stepMaxBp(), STEP_TIMES * movedBp(from));
@@ -648,22 +645,33 @@ final class Departures {
         return Math.max(carried, from.configuredBp() - from.heldBp());
     }
 
+    /**
+     * The share of a target without weight after its next step. A standby, or a single answer, needs only one. An origin loses users
+     * slowly, because the misses of cold caches would add to its errors.
+     */
+    private int afterStepBp(Target from) {
+        int step = Math.max(situation.failback().stepMaxBp(), STEP_TIMES * (Shares.WHOLE - from.heldBp()));
+        return from.edge() || situation.oneAnswer() ? 0 : Math.max(0, from.heldBp() - step);
+    }
+
     private boolean inSteps(Target from) {
         return !situation.oneAnswer() && from.weight() > 0;
     }
 
     /**
-     * Whether a standby has errors, and no edge is about to take its users back in steps. With one answer they wait for a stuck
+     * Whether a standby or an origin without weight has errors, and no edge is about to take its users back in steps. With one answer they wait for a stuck
      * return, too: otherwise their cache misses would reach the origin unchecked.
      */
-    private boolean standbyFailsWithoutReturn(Target from) {
+    private boolean failsWithoutReturn(Target from) {
         Predicate<Target> returns = to -> to.weight() > 0
                 && !to.ending()
                 && to.returns().pastHoldDown()
                 && to.returns().expected()
                 && to.returns().open()
                 && (situation.oneAnswer() || !to.returns().stuck());
-        return degradedStandby(from) && targets().noneMatch(returns.and(to -> alternative(from, to)));
+        return from.weight() == 0
+                && from.failsPartly()
+                && targets().noneMatch(returns.and(to -> alternative(from, to)));
     }
 
     /** Whether a partial move helps. Requires a quorum for DEGRADED: the newest probes alone may come from one network. */

@@ -3156,6 +3156,31 @@ class ExpectedSharesTest {
                 """)).gates()).hasSize(1);
     }
 
+    @Test
+    void users_leave_an_origin_with_errors_in_steps_while_returns_are_frozen() {
+        assertThat(lastShares("""
+                edge a weight=100
+                origin o
+                10s fail a 100% *
+                20s freeze f returns until 1h
+                30s fail o 12% *
+                2m fail a 0% *
+                end 15m
+                """)).isEqualTo(Map.of("a", 1_000, "o", 9_000));
+    }
+
+    @Test
+    void users_leave_an_origin_with_errors_for_an_edge_whose_few_errors_stop_its_return() {
+        assertThat(lastShares("""
+                edge a weight=100
+                origin o
+                1m fail a 100% *
+                5m fail o 25% *
+                8m fail a 5% *
+                end 35m
+                """)).containsOnlyKeys("a");
+    }
+
     private static Map<String, Integer> lastSharesAt(String provider, String text) {
         return Judge.run(CaseText.read("region default 100%\n" + text)).shares().stream()
                 .filter(answer ->
