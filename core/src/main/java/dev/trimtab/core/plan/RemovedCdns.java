@@ -252,13 +252,13 @@ record RemovedCdns(Situation situation, CapacityLimits limits, BiConsumer<Region
                 .noneMatch(gate -> gate instanceof OriginGate.Closed closed
                         && closed.refusal().isPresent());
         Situation open = gatesMayOpen ? situation.withOpenGates() : situation;
-        return trouble && (GoalShares.repaired(open, without).enough() || overloadEndsWithFaults(open, without));
+        return trouble && (GoalShares.repaired(open, without).enough() || faultsAddOverload(open, without));
     }
 
-    /** Also counts the room on CDNs whose contract ends, which {@link GoalShares} leaves out. */
-    private boolean overloadEndsWithFaults(Situation open, Plan without) {
-        RemovedCdns later = new RemovedCdns(open.repaired(), limits, notes);
-        return overloads(without) && !overloads(later.emptied(Refused.NOTHING));
+    /** Whether clearly fewer users would be above a limit once the faults and drains are over. Counts the room on ending CDNs, too. */
+    private boolean faultsAddOverload(Situation open, Plan without) {
+        Plan repaired = new RemovedCdns(open.repaired(), limits, notes).emptied(Refused.NOTHING);
+        return overloads(without) && limits.overloads(repaired, without) && repaired.moved(without) > GoalMoves.MORE_BP;
     }
 
     private void noteWait(RegionId region, String until) {

@@ -3170,6 +3170,21 @@ class ExpectedSharesTest {
     }
 
     @Test
+    void users_of_a_removed_cdn_wait_for_a_recovery_that_makes_an_overload_smaller() {
+        String text = """
+                settings fast
+                edge a weight=80
+                edge b weight=20 capacity=30%
+                edge c capacity=60%
+                30s fail b 100% *
+                1m remove a
+                3m fail b 0% *
+                """;
+        assertThat(lastShares(text + "end 3m")).containsOnlyKeys("a");
+        assertThat(lastShares(text + "end 10m")).isEqualTo(Map.of("b", 3_000, "c", 7_000));
+    }
+
+    @Test
     void users_leave_an_origin_with_errors_for_an_edge_whose_few_errors_stop_its_return() {
         assertThat(lastShares("""
                 edge a weight=100
