@@ -327,6 +327,10 @@ final class GoalMoves {
 
     /** Targets above their limits give up as many users as they must, as far as others have room for them. */
     private Plan withoutOverload(Refused refused, Plan plan, Recovered recovered) {
+        // Freeing a reserve is not urgent. Right after another change, it would only correct that one.
+        if (limits.allow(plan) && situation.changedLately()) {
+            return plan;
+        }
         List<CapacityLimits.Limit> exceeded = limits.exceeded(plan);
         Refused full = refused.withFull(exceeded);
         Plan best = plan;
@@ -539,10 +543,7 @@ final class GoalMoves {
         return step.part() < 0.5
                 && step.by().filter(CapacityLimits.Limit::origin).isPresent()
                 && situation.allTargets().stream().anyMatch(Target::warmsUp)
-                && situation
-                        .changed()
-                        .filter(last -> !situation.reached(last.at().plus(Situation.MORE_AFTER)))
-                        .isPresent();
+                && situation.changedLately();
     }
 
     /**

@@ -111,6 +111,11 @@ public record Situation(
                 .isPresent();
     }
 
+    /** Whether the last change, for whatever reason, is more recent than {@link #MORE_AFTER}. */
+    boolean changedLately() {
+        return changed.filter(last -> !reached(last.at().plus(MORE_AFTER))).isPresent();
+    }
+
     /** Whether the published plan follows a drain or pin, and none is in force any more. */
     boolean interventionEnded() {
         return changed.filter(last -> last.move() == Move.OPERATOR).isPresent()

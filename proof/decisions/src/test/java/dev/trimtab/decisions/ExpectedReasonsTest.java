@@ -77,7 +77,7 @@ class ExpectedReasonsTest {
                 edge c
                 0s demand 80%
                 1m fail b 100% *
-                end 2m
+                end 4m
                 """).toString()).contains("a is near its limit").doesNotContain("more users than");
     }
 
