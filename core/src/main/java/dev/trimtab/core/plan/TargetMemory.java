@@ -209,11 +209,11 @@ public final class TargetMemory {
         };
     }
 
-    /** A standby in use takes the users of an origin. After its fault, that must wait for what holds other returns. */
+    /** A standby in use gets its warm share, and the users of an origin. After its fault, that must wait for what holds other returns. */
     private boolean standbyAwaitsReturn(Target target) {
         return target.standby()
                 && target.remembered().afterFault()
-                && situation.originStandsIn(target.region())
+                && (target.warmBp() > 0 || situation.originStandsIn(target.region()))
                 && (target.returns().asksFirst() || !target.returns().open());
     }
 
