@@ -134,8 +134,8 @@ public final class CaseText {
                         words.size() > 4 ? only(word.apply(4)) : null));
             case "slow" ->
                 events.add(new CaseEvent.Slow(t, word.apply(1), percent(word.apply(2)) / 100.0, places(word.apply(3))));
-            case "silent" -> events.add(new CaseEvent.Silence(t, places(word.apply(1)), true));
-            case "heard" -> events.add(new CaseEvent.Silence(t, places(word.apply(1)), false));
+            case "silent" -> events.add(new CaseEvent.Silence(t, vantages(word.apply(1)), true));
+            case "heard" -> events.add(new CaseEvent.Silence(t, vantages(word.apply(1)), false));
             case "demand" -> events.add(new CaseEvent.Demand(t, percent(word.apply(1)) / 100.0));
             case "signal" ->
                 events.add(new CaseEvent.Signal(
@@ -171,6 +171,13 @@ public final class CaseText {
 
     private static int percent(String text) {
         return Integer.parseInt(text.replace("%", ""));
+    }
+
+    private static List<String> vantages(String text) {
+        if (text.equals(EVERYWHERE)) {
+            throw new IllegalArgumentException("name the vantages, such as default-0,default-1");
+        }
+        return places(text);
     }
 
     private static List<String> places(String text) {
