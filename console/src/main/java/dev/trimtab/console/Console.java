@@ -198,6 +198,7 @@ public final class Console {
                 }
             });
             events.end().onComplete(over -> browser.end());
+            events.resume();
             if (browser.closed()) {
                 events.request().reset();
             }

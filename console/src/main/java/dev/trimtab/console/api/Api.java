@@ -65,9 +65,10 @@ public record Api(HttpClient client, Supplier<RequestOptions> address, String to
         return send(request, options(request).putHeader("Idempotency-Key", once), CALL_MAX);
     }
 
-    /** The events from now on, without an end. */
+    /** The events from now on, without an end. The response is paused, so that a short refusal does not end before it has a handler. */
     public Future<HttpClientResponse> events() {
-        return client.request(options(Request.get("events", "stream"))).compose(request -> request.send());
+        return client.request(options(Request.get("events", "stream")))
+                .compose(request -> request.send().map(HttpClientResponse::pause));
     }
 
     public static <T> T parse(String text, Class<T> type) {

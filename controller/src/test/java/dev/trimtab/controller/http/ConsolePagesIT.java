@@ -11,6 +11,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -310,6 +311,27 @@ class ConsolePagesIT extends AgainstRunningApi {
                 .contains("immutable");
         assertThat(open("console.js?v=other").headers().firstValue("Cache-Control"))
                 .contains("no-store");
+    }
+
+    @Test
+    void a_page_that_gets_no_stream_is_told_so() throws Exception {
+        HttpRequest stream = request("/v1/events/stream").build();
+        List<Stream<String>> streams = new ArrayList<>();
+        try {
+            for (int i = 0; i < EventRoutes.STREAMS_MAX; i++) {
+                streams.add(
+                        client.send(stream, HttpResponse.BodyHandlers.ofLines()).body());
+            }
+            // A refusal ends at once, now and then before the console has seen its head.
+            for (int i = 0; i < 300; i++) {
+                assertThat(client.sendAsync(browser("live").build(), HttpResponse.BodyHandlers.discarding()))
+                        .succeedsWithin(Duration.ofSeconds(30))
+                        .extracting(HttpResponse::statusCode)
+                        .isNotEqualTo(200);
+            }
+        } finally {
+            streams.forEach(Stream::close);
+        }
     }
 
     @Test
