@@ -1,4 +1,4 @@
-# For every change, on a fresh machine: `make check`, `make test` and one part of `make proof` in turn.
+# For every change, on a fresh machine: `make check`, `make test`, the slow tests, and one more part of `make proof` in turn.
 name: check
 on:
   pull_request:

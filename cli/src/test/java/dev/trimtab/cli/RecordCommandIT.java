@@ -36,10 +36,12 @@ import java.util.zip.GZIPInputStream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Records from the real API and runs a backtest with the recording. */
+@Tag("slow")
 class RecordCommandIT {
     private static final List<String> VANTAGES = List.of("ams", "fra", "iad");
 

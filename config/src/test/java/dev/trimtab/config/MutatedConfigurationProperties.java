@@ -7,9 +7,11 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The reader never throws an exception and never uses unlimited memory, whatever the text is. */
+@Tag("slow")
 final class MutatedConfigurationProperties {
     private static final long SEED = 20_261_125L;
     private static final int ROUNDS = 1500;

@@ -19,6 +19,7 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -29,6 +30,7 @@ import org.yaml.snakeyaml.Yaml;
  * Kubernetes reads manifests as YAML 1.1, where an unquoted {@code no} is false and {@code 2026} is a number. The test renders
  * the chart with harmless texts and with such values, and expects no other difference.
  */
+@Tag("slow")
 class YamlTrapsTest {
     private static final ObjectMapper JSON = new ObjectMapper();
 

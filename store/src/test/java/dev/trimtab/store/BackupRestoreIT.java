@@ -34,6 +34,7 @@ import java.util.TreeMap;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -41,6 +42,7 @@ import org.junit.jupiter.api.io.TempDir;
  * A backup contains everything, can be restored into either kind of store, and never replaces a newer plan with an
  * older one.
  */
+@Tag("slow")
 class BackupRestoreIT {
     private static final SteeredName WWW = SteeredName.of("www.steer.example.com");
     private static final SteeredName API = SteeredName.of("api.steer.example.com");

@@ -16,12 +16,14 @@ import java.time.Instant;
 import java.util.List;
 import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Damage to the embedded store's file: the message names the file and says what to do, and damaged data is never used.
  */
+@Tag("slow")
 class DamagedFileIT {
     private static final Instant NOW = Instant.parse("2026-11-25T10:00:00Z");
 

@@ -30,9 +30,11 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A PostgreSQL session ends during a transaction: the transaction is repeated once if it certainly was not stored. */
+@Tag("slow")
 class PostgresLostSessionIT {
     private static final SteeredName WWW = SteeredName.of("www.steer.example.com");
     private static final Instant NOW = Instant.parse("2026-11-25T10:00:00Z");

@@ -13,12 +13,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Requests that are made from the contract, valid ones and others: none may fail with a 5xx, and every answer has to
  * conform to the contract. More of them with -Dtrimtab.requests=1000 -Dtrimtab.seed=2.
  */
+@Tag("slow")
 class GeneratedRequestsIT extends AgainstRunningApi {
     private static final int EACH = Integer.getInteger("trimtab.requests", 30);
 

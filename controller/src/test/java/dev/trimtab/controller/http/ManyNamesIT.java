@@ -17,9 +17,11 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Metrics and overview on both sides of the limit of a large installation. */
+@Tag("slow")
 class ManyNamesIT extends AgainstRunningApi {
     private static final SteeredName LAST = SteeredName.of("zz.steer.example.com");
 

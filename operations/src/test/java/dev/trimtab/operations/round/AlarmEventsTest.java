@@ -17,9 +17,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Each problem gives one event when it begins, and one when it ends. */
+@Tag("slow")
 class AlarmEventsTest {
     private static final List<String> VANTAGES = List.of("ams", "fra", "iad");
 

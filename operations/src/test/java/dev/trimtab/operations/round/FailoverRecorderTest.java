@@ -48,11 +48,13 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** What the leader records of real failovers. */
+@Tag("slow")
 class FailoverRecorderTest {
     private final MemoryDrills drills = new MemoryDrills();
     private final List<FailoverRecorder> recorders = new ArrayList<>();

@@ -38,9 +38,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Alerts that notification receivers get from a running control loop. */
+@Tag("slow")
 class ActiveAlertsTest {
     private final MemoryDrills drills = new MemoryDrills();
     private final World world = OperatedWorld.of(new World(), drills);

@@ -9,9 +9,11 @@ import dev.trimtab.operations.fake.ManyNames;
 import java.lang.management.ManagementFactory;
 import java.util.List;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The search for alerts when requests of users fail for thousands of names. */
+@Tag("slow")
 class ManyErrorsTest {
     private static final int RUNS = 7;
 

@@ -51,6 +51,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -59,6 +60,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * What an operator reads first in each situation, and what helps. The share of users with errors is compared with the
  * resolvers of many users.
  */
+@Tag("slow")
 class SituationsTest {
     /** Estimated and real shares differ by chance and by the second. */
     private static final double ABOUT = 0.15;

@@ -20,9 +20,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What automation would do with an observed name, while the control loop really runs and writes nothing. */
+@Tag("slow")
 class TrialTest {
     private final World world = new World();
     private final Trial trial = new Trial();

@@ -15,9 +15,11 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Many names at once: read together and written one after another, failovers first. */
+@Tag("slow")
 class GtmManyNamesTest extends GtmTestCase {
     private static List<SteeredName> names(int count) {
         return IntStream.range(0, count)

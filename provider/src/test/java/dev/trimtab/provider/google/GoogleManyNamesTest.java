@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.Test;
  * <p>At the default of 10 calls a second, reading 10,000 names, moving them and reading them again took 67 calls and 13 s
  * with the simulated API (one run on two shared cores).
  */
+@Tag("slow")
 class GoogleManyNamesTest extends GoogleTestCase {
     private ParallelNames many;
 

@@ -23,9 +23,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Converts record sets to batches and back, without a network. */
+@Tag("slow")
 class Route53BatchTest extends SampleSets {
     private static final String ZONE = "steer.example.";
     private static final SteeredName NAME = SteeredName.of("www." + ZONE);

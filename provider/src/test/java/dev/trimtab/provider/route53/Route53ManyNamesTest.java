@@ -15,9 +15,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Many names at once: in few calls, without waiting for an invalid one, failovers first. */
+@Tag("slow")
 class Route53ManyNamesTest extends Route53TestCase {
     private static List<SteeredName> names(int count) {
         return ParallelNames.in(Route53Adapters.ZONE, count);

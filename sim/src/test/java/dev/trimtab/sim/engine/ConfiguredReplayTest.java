@@ -10,9 +10,11 @@ import dev.trimtab.sim.replay.Script;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The settings that a replay takes from a user's configuration. */
+@Tag("slow")
 class ConfiguredReplayTest {
     private static final Script OUTAGE = Small.script(
             "- {t: [10m, 60m], where: {target: A, probe: [http_app, http_static, http_miss, rum]}, fail: 1, ev: invented}");
