@@ -234,8 +234,8 @@ public final class CapacityLimits {
         targets(cdn -> rule.cdn().map(cdn.id()::equals).orElse(cdn.kind() == CdnKind.ORIGIN))
                 .forEach(cdn -> cost.put(cdn, 1.0));
         if (!cost.isEmpty()) {
-            // Sorted, because the first of two limits that bind equally counts.
-            new TreeSet<>(situation.regions())
+            situation
+                    .regions()
                     .forEach(region -> limits.add(new Limit(
                             cost.firstKey(), what, false, new TreeMap<>(Map.of(region, cost)), (double) rule.limit())));
         }
@@ -484,7 +484,7 @@ public final class CapacityLimits {
             return List.of(users);
         }
         List<SortedMap<RegionId, Double>> each = new ArrayList<>();
-        new TreeSet<>(regions).forEach(region -> each.add(new TreeMap<>(Map.of(region, 1.0))));
+        regions.forEach(region -> each.add(new TreeMap<>(Map.of(region, 1.0))));
         return each;
     }
 

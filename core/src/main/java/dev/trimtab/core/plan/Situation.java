@@ -64,6 +64,21 @@ public record Situation(
     /** The usual TTL. With the name's own, frequent changes of a name with a long one would hold a return for ever. */
     static final Duration USERS_FOLLOW = Duration.ofSeconds(30);
 
+    public Situation {
+        // Where room suffices only for some regions, their order in the configuration file must not decide.
+        regions = inOrder(regions);
+    }
+
+    /** Sorts only if necessary, because every step of every name makes several copies of its situation. */
+    private static List<RegionId> inOrder(List<RegionId> regions) {
+        for (int i = 1; i < regions.size(); i++) {
+            if (regions.get(i - 1).compareTo(regions.get(i)) > 0) {
+                return regions.stream().sorted().toList();
+            }
+        }
+        return regions;
+    }
+
     /** When the published plan was accepted, and why. */
     public record LastChange(Instant at, Move move) {}
 
