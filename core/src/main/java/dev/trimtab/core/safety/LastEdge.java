@@ -7,6 +7,7 @@ import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.plan.Plan;
 import dev.trimtab.core.plan.Situation;
 import dev.trimtab.core.plan.TargetComparison;
+import dev.trimtab.core.plan.TargetState;
 import dev.trimtab.core.plan.TargetStates;
 import dev.trimtab.core.spec.CdnKind;
 import dev.trimtab.core.spec.NameSpec;
@@ -73,9 +74,15 @@ public final class LastEdge {
         }
         List<CdnId> others =
                 edges.stream().filter(cdn -> !cdn.equals(drain.cdn())).toList();
+        // Many errors come and go by chance. They must not end a drain in force: its operator may have switched the CDN
+        // off.
+        boolean inForce =
+                situation.targetStates().of(region, drain.cdn()).state() instanceof TargetState.Drained drained
+                        && drained.interventionId().equals(drain.id());
         Predicate<CdnId> unhealthy = cdn -> {
             Verdict verdict = situation.verdict(region, cdn);
             return verdict.state() != Verdict.State.ORIGIN_FAULT
+                    && !(inForce && verdict.state().usable())
                     && situation.targetStates().failedBefore(verdict, drain);
         };
         if (unhealthy.test(drain.cdn())
