@@ -206,6 +206,7 @@ final class FailoverChecks implements Check {
                                 || !now.room(region, edge, PORTION_BP, cdn)
                                 || now.failingOfAllPages(region, edge) > now.failingOfAllPages(region, cdn))
                 && now.losers(region).stream()
+                        .filter(from -> -now.gained(region, from) > now.roundingBp())
                         .allMatch(from -> now.configuration().cdn(from).isEmpty()
                                 ? writeNeeded
                                 : somePage
