@@ -583,10 +583,10 @@ final class Departures {
         return to.outlasts(ending) && ((ready && othersComeFirst().isEmpty()) || ending.lastDayBegun());
     }
 
-    /** Why the end of a contract waits: a failover needs the room, or the steps of a return take these users along. */
+    /** Why the end of a contract waits: a failover or a drain needs the room, or the steps of a return take these users along. */
     private Optional<String> othersComeFirst() {
-        if (targets().anyMatch(other -> other.unhealthy() && other.heldBp() > 0)) {
-            return Optional.of("users of a failing target move first");
+        if (targets().anyMatch(other -> other.leaving() && other.heldBp() > 0)) {
+            return Optional.of("users of a failing or drained target move first");
         }
         boolean waits = situation.justReturned()
                 || situation.allTargets().stream().anyMatch(to -> to.returns().stepsNow());

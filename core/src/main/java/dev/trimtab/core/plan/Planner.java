@@ -480,10 +480,11 @@ public final class Planner {
         boolean continues = from.sorryPage()
                 || (from.state() instanceof TargetState.Out && !newFault)
                 || from.state() instanceof TargetState.Drained;
-        return movedBp < MOVE_MIN_BP
-                || (continues
-                        && situation.changedWithin(movedBp < LARGE_BP ? Situation.MORE_AFTER : LARGE_AFTER, why)
-                        && allocation.roomMayGrow(from.region()));
+        // Each step of a return may free a little room for a drain.
+        boolean pauses = why == Why.OPERATOR && movedBp < GoalMoves.MORE_BP
+                ? situation.changedLately()
+                : situation.changedWithin(movedBp < LARGE_BP ? Situation.MORE_AFTER : LARGE_AFTER, why);
+        return movedBp < MOVE_MIN_BP || (continues && pauses && allocation.roomMayGrow(from.region()));
     }
 
     // ---- operators
