@@ -57,7 +57,7 @@ final class WaitingPlan {
                 .filter(before -> before.generation().compareTo(newest.get().generation()) >= 0)
                 .filter(before -> before.publication().orElseThrow().plan().roundsTo(served))
                 .orElseGet(() -> estimatedWithout(waiting, served, since, input));
-        if (decidedAgain(accepted.plan(), state.with(earlier), input)) {
+        if (!lacksApproval(accepted, state, input) && decidedAgain(accepted.plan(), state.with(earlier), input)) {
             return state.with(
                     waiting.with(accepted, TargetMemory.withStepsAt(waiting.targetStates(), since, input.now())));
         }
@@ -115,6 +115,14 @@ final class WaitingPlan {
                 ? status.state() == SyncStatus.State.BLOCKED
                 : status.state() == SyncStatus.State.OUT_OF_SYNC
                         && status.generation().compareTo(plan) < 0;
+    }
+
+    /** Whether the mode has become {@code recommend} since the plan was accepted. Approvals are not stored, so a stored plan passes. */
+    private static boolean lacksApproval(Publication accepted, NameState state, StepInput input) {
+        return input.name().automation() == Automation.RECOMMEND
+                && accepted.move() != Move.OPERATOR
+                && state.withoutWaiting().isPresent()
+                && input.approved().isEmpty();
     }
 
     /**

@@ -971,17 +971,21 @@ class ExpectedSharesTest {
                 """)).containsOnlyKeys("b");
     }
 
-    @Test
-    void a_withdrawn_failover_needs_an_approval_once_automation_is_switched_off() {
-        assertThat(lastShares("""
+    @ParameterizedTest
+    @ValueSource(strings = {"3m", "9m"})
+    void an_unwritten_failover_needs_an_approval_once_automation_is_switched_off(String works) {
+        String text = """
                 edge a weight=70
                 edge b weight=30
                 1m50s api dns1 fails
-                2m fail a 100% *
-                4m automation recommend
-                9m api dns1 works
+                2m fail a 100%% *
+                2m50s automation recommend
+                %s api dns1 works
                 end 12m
-                """)).containsOnlyKeys("a", "b");
+                """.formatted(works);
+
+        assertThat(lastShares(text)).containsOnlyKeys("a", "b");
+        assertThat(lastShares(text + "11m approve\n")).containsOnlyKeys("b");
     }
 
     @Test
