@@ -205,8 +205,7 @@ final class FailoverChecks implements Check {
                                 || recoveredUnseen(now, region, edge)
                                 || !now.room(region, edge, PORTION_BP, cdn)
                                 || now.failingOfAllPages(region, edge) > now.failingOfAllPages(region, cdn))
-                && now.losers(region).stream()
-                        .filter(from -> -now.gained(region, from) > now.roundingBp())
+                && sources(now, region).stream()
                         .allMatch(from -> now.configuration().cdn(from).isEmpty()
                                 ? writeNeeded
                                 : somePage
@@ -216,6 +215,14 @@ final class FailoverChecks implements Check {
                                                 || now.servesWhatFails(region, cdn, from)
                                                 || (now.failAlike(region, cdn, from)
                                                         && slowOrFull(now, region, from))));
+    }
+
+    /** The targets that users leave. Beside a real move, a loss within the provider's rounding does not count. */
+    private static List<String> sources(Situation now, String region) {
+        List<String> real = now.losers(region).stream()
+                .filter(from -> -now.gained(region, from) > now.roundingBp())
+                .toList();
+        return real.isEmpty() ? now.losers(region) : real;
     }
 
     /** Whether its outage is over, but not every agent has probed it since. */
