@@ -480,7 +480,7 @@ public final class Planner {
         boolean continues = from.sorryPage()
                 || (from.state() instanceof TargetState.Out && !newFault)
                 || from.state() instanceof TargetState.Drained;
-        // Each step of a return may free a little room for a drain.
+        // A small part of a drain also waits after a step of a return, because each step may free a little room.
         boolean pauses = why == Why.OPERATOR && movedBp < GoalMoves.MORE_BP
                 ? situation.changedLately()
                 : situation.changedWithin(movedBp < LARGE_BP ? Situation.MORE_AFTER : LARGE_AFTER, why);

@@ -34,7 +34,7 @@ import java.util.stream.Stream;
 /**
  * Everything that the moves of one name depend on.
  *
- * @param regions regions that are planned separately, including {@code default}
+ * @param regions regions that are planned separately, including {@code default}. They are sorted, so their order decides nothing
  * @param current the published plan; empty before the first one
  * @param changed the last change of the published plan; empty if it is unknown
  * @param targetStates what is remembered of each CDN
