@@ -58,7 +58,8 @@ public final class LastEdge {
 
     /**
      * Returns a refusal if the drain would leave the region without a working edge. An edge counts as failed if it was UNHEALTHY or
-     * had many errors before the drain, and has not been seen to work since.
+     * had many errors before the drain, and has not been seen to work since. Many errors at another edge end no drain in force: they
+     * come and go by chance, and the operator may have switched the drained CDN off.
      */
     static Optional<RuleResult> against(Intervention.Drain drain, Situation situation, RegionId region) {
         NameSpec name = situation.name();
@@ -74,20 +75,18 @@ public final class LastEdge {
         }
         List<CdnId> others =
                 edges.stream().filter(cdn -> !cdn.equals(drain.cdn())).toList();
-        // Many errors come and go by chance. They must not end a drain in force: its operator may have switched the CDN
-        // off.
         boolean inForce =
                 situation.targetStates().of(region, drain.cdn()).state() instanceof TargetState.Drained drained
                         && drained.interventionId().equals(drain.id());
-        Predicate<CdnId> unhealthy = cdn -> {
+        Predicate<CdnId> failed = cdn -> {
             Verdict verdict = situation.verdict(region, cdn);
             return verdict.state() != Verdict.State.ORIGIN_FAULT
-                    && !(inForce && verdict.state().usable())
+                    && !(inForce && others.contains(cdn) && verdict.state().usable())
                     && situation.targetStates().failedBefore(verdict, drain);
         };
-        if (unhealthy.test(drain.cdn())
+        if (failed.test(drain.cdn())
                 || others.stream()
-                        .anyMatch(cdn -> drainOf(situation, region, cdn).isEmpty() && !unhealthy.test(cdn))) {
+                        .anyMatch(cdn -> drainOf(situation, region, cdn).isEmpty() && !failed.test(cdn))) {
             return Optional.empty();
         }
         SafetyRule rule = TargetRules.LIVE_EDGE;

@@ -142,9 +142,9 @@ public record DesiredRecords(
     }
 
     /**
-     * Why a change waits: it would move users only to targets that are {@link UnverifiedTargets#avoided}. A drain, a pin or the mode may
-     * keep a plan that is older than a fault. A provider that is behind, or another writer, then serves users better. Empty records and
-     * unknown addresses are always replaced, because no target loses users then.
+     * Why a change waits: it would move users from a target that may work only to targets that are {@link UnverifiedTargets#avoided}. A
+     * drain, a pin or the mode may keep a plan that is older than a fault. A provider that is behind, or another writer, then serves users
+     * better. Empty records and unknown addresses are always replaced, because no target loses users then.
      */
     Optional<String> toFailingTarget(Change change) {
         ServedShares before = ServedShares.of(change.from());
@@ -161,7 +161,7 @@ public record DesiredRecords(
         }
         boolean worse = !gaining.isEmpty()
                 && targets.avoided().containsAll(gaining)
-                && !targets.avoided().containsAll(losing);
+                && losing.stream().anyMatch(targets::mayWork);
         return worse
                 ? Optional.of(
                         "records stay unchanged: the plan would only move users to a failing target or a sorry page")

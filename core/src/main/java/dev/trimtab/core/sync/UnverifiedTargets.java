@@ -81,6 +81,12 @@ public record UnverifiedTargets(
         return all;
     }
 
+    /** Whether users may be better off at this target than at an avoided one. */
+    boolean mayWork(TargetStates.Key target) {
+        return !avoided.contains(target)
+                && !failing.getOrDefault(target.region(), new TreeSet<>()).contains(target.cdn());
+    }
+
     /** Whether no CDN fails in any region. */
     public boolean noneFails() {
         return failing.values().stream().allMatch(Collection::isEmpty);

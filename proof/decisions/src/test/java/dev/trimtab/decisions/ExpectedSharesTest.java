@@ -3066,6 +3066,40 @@ class ExpectedSharesTest {
     }
 
     @Test
+    void a_pin_away_from_a_dead_cdn_reaches_a_provider_that_is_behind_although_its_target_fails_partly() {
+        assertThat(lastSharesAt("dns2", """
+                edge a weight=100
+                edge b
+                provider dns1 powerdns
+                provider dns2 powerdns
+                1m api dns2 fails
+                2m fail a 100% *
+                3m pin p * b=100% until 30m
+                4m fail b 70% *
+                6m api dns2 works
+                end 8m
+                """)).containsOnlyKeys("b");
+    }
+
+    @Test
+    void the_drain_of_an_edge_with_many_errors_stays_in_force() {
+        assertThat(Judge.run(CaseText.read("""
+                settings fast
+                region default 100%
+                edge a weight=50
+                edge b weight=50
+                origin o capacity=20%
+                1m fail b 100% *
+                2m fail a 100% *
+                3m drain d a * until 20m
+                4m fail a 45% *
+                end 9m
+                """)).why())
+                .isNotEmpty()
+                .noneMatch(why -> why.text().contains("would have 0 usable edges"));
+    }
+
+    @Test
     void a_pin_to_a_sorry_page_is_written_although_all_cdns_work() {
         assertThat(lastShares("""
                 edge a weight=50
