@@ -41,7 +41,9 @@ public final class ActiveProblems {
         OBSERVED_NOT_FOUND,
         NOT_FOUND_NOR_READ,
         OTHER_ANSWERS,
-        UNREAD
+        UNREAD,
+        /** The provider works and has the newest shares, but its records do not follow the configuration yet. */
+        OLD_CONFIGURATION
     }
 
     private final RoundView round;
@@ -258,6 +260,7 @@ public final class ActiveProblems {
                     known.computeIfAbsent(
                                     notFound(name, status),
                                     added -> behind(
+                                            name,
                                             provider,
                                             added,
                                             lost.stream().map(VantageId::value).collect(Collectors.joining(", "))))
@@ -270,22 +273,16 @@ public final class ActiveProblems {
                 }
                 if (status.inSync() && status.verification().orElse(null) instanceof Verification.Diverged diverged) {
                     Lag what = notServed ? Lag.NOT_ON_SERVERS : Lag.OTHER_ANSWERS;
-                    known.computeIfAbsent(what, added -> behind(provider, what, diverged.what()))
+                    known.computeIfAbsent(what, added -> behind(name, provider, what, diverged.what()))
                             .name(name)
                             .errorsBp(notServed ? Math.max(lostBp, AnsweredShares.notServedBp(name, status)) : 0);
                 } else if (!status.trouble().isEmpty()
                         && !status.inSync()
                         && status.heldBy().isEmpty()) {
-                    // Before the first plan, and while the provider holds the newest one, it is only asked for its
-                    // records.
-                    Lag what = name.publication()
-                                    .filter(plan -> !plan.generation().equals(status.generation()))
-                                    .isPresent()
-                            ? Lag.OLD_PLAN
-                            : Lag.UNREAD;
+                    Lag what = lag(name, status);
                     // Another writer's records have been read.
                     if (what == Lag.OLD_PLAN || status.others().isEmpty()) {
-                        known.computeIfAbsent(what, added -> behind(provider, what, trouble(name, status)))
+                        known.computeIfAbsent(what, added -> behind(name, provider, what, trouble(name, status)))
                                 .name(name);
                     }
                 }
@@ -302,6 +299,17 @@ public final class ActiveProblems {
                     .filter(behind -> !explained || behind.affected().errorsBp() > 0)
                     .forEach(found::add);
         });
+    }
+
+    /** Before the first plan, and while a provider holds the newest one, it is only asked for its records. */
+    private static Lag lag(NameView name, SyncStatus status) {
+        if (name.publication()
+                .filter(plan -> !plan.generation().equals(status.generation()))
+                .isPresent()) {
+            return Lag.OLD_PLAN;
+        }
+        boolean nothingFailed = status.state() == SyncStatus.State.OUT_OF_SYNC && status.attempts() == 0;
+        return name.publication().isPresent() && nothingFailed ? Lag.OLD_CONFIGURATION : Lag.UNREAD;
     }
 
     /** The records of a name that is only observed may be in a zone that is not delegated yet, or that agents cannot see. */
@@ -321,7 +329,7 @@ public final class ActiveProblems {
                 .orElse(status.trouble());
     }
 
-    private static ProblemBuilder behind(String provider, Lag lag, String trouble) {
+    private static ProblemBuilder behind(NameView first, String provider, Lag lag, String trouble) {
         Object[] words = {
             "provider", provider, "names", ProblemBuilder.NAMES, "vantages", trouble, "reason", Phrases.reason(trouble)
         };
@@ -335,13 +343,19 @@ public final class ActiveProblems {
                         + Sentence.NOT_ACCEPTED.with("provider", provider, "names", ProblemBuilder.NAMES, "reason", "");
             case OTHER_ANSWERS -> Sentence.NOT_SERVED.with(words);
             case UNREAD -> Sentence.RECORDS_UNREAD.with(words);
+            case OLD_CONFIGURATION ->
+                Sentence.AT_PROVIDER.with(
+                        "provider", provider, "names", ", " + ProblemBuilder.NAMES, "reason", trouble);
         };
-        boolean warns = lag == Lag.OTHER_ANSWERS || lag == Lag.OBSERVED_NOT_FOUND;
+        boolean warns = lag == Lag.OTHER_ANSWERS || lag == Lag.OBSERVED_NOT_FOUND || lag == Lag.OLD_CONFIGURATION;
         return new ProblemBuilder(
                         Type.PROVIDER_BEHIND, provider, warns ? Event.Severity.WARNING : Event.Severity.ALARM, what)
                 .action(lag == Lag.UNREAD ? Sentence.NOT_WRITABLE.with("provider", provider, "reason", "") : "")
                 .waitsFor(lag == Lag.OLD_PLAN || lag == Lag.UNREAD ? Sentence.TRIES_AGAIN.text() : "")
-                .remedy(new Remedy.Look("trimtab provider check " + provider));
+                .remedy(
+                        lag == Lag.OLD_CONFIGURATION
+                                ? Remedy.Look.explain(first.spec().name())
+                                : new Remedy.Look("trimtab provider check " + provider));
     }
 
     private static String noAddress(String reason) {

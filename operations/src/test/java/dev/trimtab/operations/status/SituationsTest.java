@@ -33,6 +33,7 @@ import dev.trimtab.core.spec.Answer;
 import dev.trimtab.core.spec.Automation;
 import dev.trimtab.core.spec.FailureClass;
 import dev.trimtab.core.spec.NameSpec;
+import dev.trimtab.core.spec.TargetSpec;
 import dev.trimtab.core.status.NameView;
 import dev.trimtab.core.status.RoundView;
 import dev.trimtab.core.verify.ServerAnswer;
@@ -839,6 +840,49 @@ class SituationsTest {
                                 .isZero());
         stage.follow();
         assertThat(stage.users.on(A)).isZero();
+    }
+
+    @Test
+    void the_status_warns_until_users_have_left_a_removed_cdn() {
+        Stage stage = new Stage();
+        stage.run(60);
+        stage.freeze();
+        stage.world.configure(new TreeMap<>(Map.of(
+                WWW,
+                Specs.from(stage.world.view().spec())
+                        .targets(List.of(Specs.target(B, 100, List.of(RegionId.DEFAULT))))
+                        .build())));
+        stage.run(15);
+
+        assertThat(shortened(first(stage).sentence()))
+                .isEqualTo(
+                        "Provider dns, www: records stay unchanged: edge-a is no longer a target, and its users cannot leave yet."
+                                + " What helps: trimtab explain www");
+
+        stage.world.interventions().end("f1", stage.world.now);
+        stage.run(30);
+        assertThat(RoundProblems.of(stage.round(), List.of(), stage.world.now)).isEmpty();
+    }
+
+    @Test
+    void a_new_address_that_fails_is_no_fault_of_the_provider() {
+        Stage stage = new Stage();
+        stage.run(60);
+        stage.drain("d1", A);
+        stage.run(15);
+        NameSpec name = stage.world.view().spec();
+        TargetSpec b = name.target(B).orElseThrow();
+        TargetSpec mistyped = new TargetSpec(B, cname(new CdnId("egde-b")), b.weights(), b.probeAt(), b.pinned());
+        stage.world.configure(new TreeMap<>(
+                Map.of(WWW, name.with(List.of(name.target(A).orElseThrow(), mistyped)))));
+        stage.world.fail(B, FailureClass.NXDOMAIN);
+        stage.run(60);
+
+        assertThat(RoundProblems.of(stage.round(), List.of(), stage.world.now))
+                .extracting(ActiveProblem::sentence)
+                .anyMatch(
+                        sentence -> sentence.startsWith("Provider dns, ") && sentence.contains("is not known to work"))
+                .noneMatch(sentence -> sentence.contains("cannot be read"));
     }
 
     @Test
