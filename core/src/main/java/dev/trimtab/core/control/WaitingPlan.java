@@ -117,11 +117,13 @@ final class WaitingPlan {
                         && status.generation().compareTo(plan) < 0;
     }
 
-    /** Whether the mode has become {@code recommend} since the plan was accepted. Approvals are not stored, so a stored plan passes. */
+    /** Whether nobody approved the plan, because the mode has become {@code recommend} since it was accepted. */
     private static boolean lacksApproval(Publication accepted, NameState state, StepInput input) {
+        // Approvals are not stored, so that of a stored plan is unknown.
+        boolean stored = state.withoutWaiting().isEmpty();
         return input.name().automation() == Automation.RECOMMEND
                 && accepted.move() != Move.OPERATOR
-                && state.withoutWaiting().isPresent()
+                && !stored
                 && input.approved().isEmpty();
     }
 

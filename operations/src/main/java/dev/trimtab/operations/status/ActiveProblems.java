@@ -42,8 +42,8 @@ public final class ActiveProblems {
         NOT_FOUND_NOR_READ,
         OTHER_ANSWERS,
         UNREAD,
-        /** The provider works and has the newest shares, but its records do not follow the configuration yet. */
-        OLD_CONFIGURATION
+        /** The provider works and has the newest plan, but a write waits, as for a removed CDN or a new address. */
+        WRITE_WAITS
     }
 
     private final RoundView round;
@@ -309,7 +309,11 @@ public final class ActiveProblems {
             return Lag.OLD_PLAN;
         }
         boolean nothingFailed = status.state() == SyncStatus.State.OUT_OF_SYNC && status.attempts() == 0;
-        return name.publication().isPresent() && nothingFailed ? Lag.OLD_CONFIGURATION : Lag.UNREAD;
+        if (name.publication().isEmpty() || !nothingFailed) {
+            return Lag.UNREAD;
+        }
+        // A provider that needs the same plan again and again loses writes.
+        return status.sent().times() > 1 ? Lag.OLD_PLAN : Lag.WRITE_WAITS;
     }
 
     /** The records of a name that is only observed may be in a zone that is not delegated yet, or that agents cannot see. */
@@ -343,17 +347,17 @@ public final class ActiveProblems {
                         + Sentence.NOT_ACCEPTED.with("provider", provider, "names", ProblemBuilder.NAMES, "reason", "");
             case OTHER_ANSWERS -> Sentence.NOT_SERVED.with(words);
             case UNREAD -> Sentence.RECORDS_UNREAD.with(words);
-            case OLD_CONFIGURATION ->
+            case WRITE_WAITS ->
                 Sentence.AT_PROVIDER.with(
                         "provider", provider, "names", ", " + ProblemBuilder.NAMES, "reason", trouble);
         };
-        boolean warns = lag == Lag.OTHER_ANSWERS || lag == Lag.OBSERVED_NOT_FOUND || lag == Lag.OLD_CONFIGURATION;
+        boolean warns = lag == Lag.OTHER_ANSWERS || lag == Lag.OBSERVED_NOT_FOUND || lag == Lag.WRITE_WAITS;
         return new ProblemBuilder(
                         Type.PROVIDER_BEHIND, provider, warns ? Event.Severity.WARNING : Event.Severity.ALARM, what)
                 .action(lag == Lag.UNREAD ? Sentence.NOT_WRITABLE.with("provider", provider, "reason", "") : "")
                 .waitsFor(lag == Lag.OLD_PLAN || lag == Lag.UNREAD ? Sentence.TRIES_AGAIN.text() : "")
                 .remedy(
-                        lag == Lag.OLD_CONFIGURATION
+                        lag == Lag.WRITE_WAITS
                                 ? Remedy.Look.explain(first.spec().name())
                                 : new Remedy.Look("trimtab provider check " + provider));
     }
