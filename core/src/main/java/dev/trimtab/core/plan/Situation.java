@@ -491,7 +491,7 @@ public record Situation(
     }
 
     /** CDNs that have users in a region but are no longer targets of the name. */
-    List<CdnId> removed(Shares shares) {
+    public List<CdnId> removed(Shares shares) {
         return shares.bp().keySet().stream()
                 .filter(cdn -> name.target(cdn).isEmpty())
                 .toList();

@@ -268,7 +268,8 @@ public final class Decider {
 
     /** The moves for one reason, without those that a safety rule holds. */
     private Optional<Outcome> decide(Why why) {
-        Planner.Refused refused = Planner.Refused.NOTHING;
+        Planner.Refused refused =
+                why == Why.REBALANCE || why == Why.RETURN ? pinnedToRemovedCdn() : Planner.Refused.NOTHING;
         Optional<Outcome> held = why == Why.OPERATOR
                 ? heldInterventions.values().stream()
                         .reduce(Decision::and)
@@ -321,6 +322,28 @@ public final class Decider {
             }
             refused = next;
         }
+    }
+
+    /**
+     * The regions whose pin cannot be published any more, because one of its CDNs was removed and has lost its users. Its operator did not
+     * want the configured weights, so only faults and commands move users there until the pin ends.
+     */
+    private Planner.Refused pinnedToRemovedCdn() {
+        Planner.Refused refused = Planner.Refused.NOTHING;
+        for (Intervention held : heldInterventions.keySet()) {
+            if (held instanceof Intervention.Pin pin
+                    && !situation.removed(pin.shares()).isEmpty()) {
+                for (RegionId region : situation.regions()) {
+                    if (covers(pin, region)
+                            && situation
+                                    .removed(situation.published().in(region))
+                                    .isEmpty()) {
+                        refused = refused.with(region);
+                    }
+                }
+            }
+        }
+        return refused;
     }
 
     /** The decision about the planner's last proposal. */

@@ -3100,6 +3100,21 @@ class ExpectedSharesTest {
     }
 
     @Test
+    void a_pin_with_a_removed_cdn_keeps_the_weights_away_until_it_ends_but_no_failover() {
+        String text = """
+                edge a weight=50
+                edge b weight=50
+                edge c weight=20
+                1m pin p * a=90%,c=10% until 10m
+                2m remove c
+                """;
+
+        assertThat(lastShares(text + "end 9m")).isEqualTo(Map.of("a", 9_000, "b", 1_000));
+        assertThat(lastShares(text + "end 12m")).isEqualTo(Map.of("a", 5_000, "b", 5_000));
+        assertThat(lastShares(text + "4m fail a 100% *\nend 5m")).containsOnlyKeys("b");
+    }
+
+    @Test
     void a_pin_to_a_sorry_page_is_written_although_all_cdns_work() {
         assertThat(lastShares("""
                 edge a weight=50
