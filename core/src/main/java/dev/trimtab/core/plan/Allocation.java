@@ -504,10 +504,10 @@ final class Allocation {
         if (situation.oneAnswer() || targets.size() == 1) {
             return new TreeMap<>(Map.of(
                     targets.stream()
-                            .max(Comparator.comparingInt((CdnId cdn) ->
-                                            situation.target(region, cdn).weight())
-                                    .thenComparing(Comparator.reverseOrder()))
-                            .orElseThrow(),
+                            .map(cdn -> situation.target(region, cdn))
+                            .max(Target.PREFERRED)
+                            .orElseThrow()
+                            .cdn(),
                     users));
         }
         List<CdnId> open = new ArrayList<>(targets);

@@ -391,12 +391,22 @@ public record Situation(
     /** Whether a working target is about to get its first users. */
     private boolean startsWithoutUsers(StateWithRelapses remembered, Target target) {
         return remembered.state() instanceof TargetState.In
-                && !oneAnswer()
                 && target.heldBp() == 0
                 && target.weight() > 0
                 && target.edge()
                 && !pinned(target.region())
-                && target.healthy();
+                && target.healthy()
+                && (!oneAnswer() || displacedByOperator(target));
+    }
+
+    /** Whether a target should be the one answer, and an operator made the last change. A later new weight then waits like a return, too. */
+    private boolean displacedByOperator(Target target) {
+        return changed.filter(last -> last.move() == Move.OPERATOR).isPresent()
+                && targets(target.region())
+                        .filter(other -> other.heldBp() > 0 || (other.healthy() && !other.drained()))
+                        .max(Target.PREFERRED)
+                        .filter(best -> best.cdn().equals(target.cdn()))
+                        .isPresent();
     }
 
     /** The state before a drain if the CDN had failed. Otherwise it is in use if no users have left, or its hold-down is over. */

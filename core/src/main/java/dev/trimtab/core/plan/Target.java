@@ -11,6 +11,7 @@ import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.name.Shares;
 import dev.trimtab.core.spec.CdnKind;
 import dev.trimtab.core.spec.CdnSpec;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -19,6 +20,10 @@ import java.util.stream.Collectors;
 
 /** One CDN of a name in one region, with what a situation knows of it. */
 record Target(Situation situation, RegionId region, CdnId cdn) {
+    /** Where a provider holds one answer, the maximum gets it: the highest weight, then the first name. */
+    static final Comparator<Target> PREFERRED =
+            Comparator.comparingInt(Target::weight).thenComparing(Target::cdn, Comparator.reverseOrder());
+
     TargetStates.Key key() {
         return new TargetStates.Key(region, cdn);
     }

@@ -3115,6 +3115,21 @@ class ExpectedSharesTest {
     }
 
     @Test
+    void after_a_pin_one_answer_returns_only_with_approval() {
+        String text = """
+                settings default failback=manual
+                edge a weight=50
+                edge b weight=50
+                provider dns1 rfc2136
+                1m pin p * b=100% until 5m
+                end 8m
+                """;
+
+        assertThat(lastShares(text)).containsOnlyKeys("b");
+        assertThat(lastShares(text + "7m approve\n")).containsOnlyKeys("a");
+    }
+
+    @Test
     void a_pin_to_a_sorry_page_is_written_although_all_cdns_work() {
         assertThat(lastShares("""
                 edge a weight=50
