@@ -6,6 +6,7 @@ import dev.trimtab.core.intervention.Interventions;
 import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.name.Shares;
+import dev.trimtab.core.plan.CapacityLimits;
 import dev.trimtab.core.plan.Move;
 import dev.trimtab.core.plan.Plan;
 import dev.trimtab.core.plan.Planner;
@@ -118,7 +119,13 @@ final class Blockers {
         if (!ours()) {
             return freeze().or(() -> usable().isEmpty() ? Optional.of(noneWorks()) : foreign());
         }
-        return wantedBp() < users.plannedBp() ? heldMove() : Optional.of(afterMoveInVain(users, noMove()));
+        if (wantedBp() < users.plannedBp()) {
+            return heldMove();
+        }
+        // A decision that writes an operator's move does not show the failover. The next one does.
+        return name.decision().writes() && name.decision().move() == Move.OPERATOR
+                ? pin().or(this::freeze)
+                : Optional.of(afterMoveInVain(users, noMove()));
     }
 
     private Optional<Blocker> move(Impact impact, List<CdnId> better) {
@@ -492,8 +499,11 @@ final class Blockers {
         Planner.Failover failover = Planner.Failover.of(name.situation(round), region, target);
         List<CdnId> full = usable.stream().filter(failover.to()::contains).toList();
         if (!full.isEmpty()) {
-            // A decision that writes an operator's move does not show the failover that a freeze holds.
-            return freeze().filter(any -> name.decision().writes()).orElseGet(() -> capacity(full));
+            return full.stream()
+                    .filter(this::isEdge)
+                    .flatMap(edge -> cacheMisses(edge).stream())
+                    .findFirst()
+                    .orElseGet(() -> capacity(full));
         }
         return new Blocker(
                 Kind.NO_PROVEN_DESTINATION,
@@ -552,7 +562,7 @@ final class Blockers {
         return new Blocker(
                 Kind.CAPACITY,
                 "",
-                Sentence.FULL.with("cdn", Phrases.cdns(full)),
+                Sentence.FULL.with("cdn", Phrases.cdns(full), "reason", ""),
                 full.stream()
                         .filter(this::isEdge)
                         .findFirst()
@@ -561,13 +571,33 @@ final class Blockers {
                         .orElseGet(() -> new Remedy.Advice(Sentence.RAISE_CAPACITY.with("cdn", Phrases.cdns(full)))));
     }
 
+    /** The limit of an origin, if only that keeps the users from an edge. A pin to that edge would be refused. */
+    private Optional<Blocker> cacheMisses(CdnId edge) {
+        List<CapacityLimits.Limit> exceeded = exceeded(edge, AnsweredShares.of(round, name, region), Shares.WHOLE);
+        if (exceeded.stream().anyMatch(limit -> limit.cdn().equals(edge))) {
+            return Optional.empty();
+        }
+        return exceeded.stream()
+                .filter(CapacityLimits.Limit::origin)
+                .findFirst()
+                .map(limit -> new Blocker(
+                        Kind.CAPACITY,
+                        "",
+                        Sentence.FULL.with("cdn", edge, "reason", Phrases.reason(limit.toString())),
+                        new Remedy.Advice(Sentence.RAISE_CAPACITY.with("cdn", limit.cdn()))));
+    }
+
     /** Whether another target could take a few more of the users. */
     private boolean hasRoom(CdnId other, AnsweredShares answered) {
-        if (!FullCdns.limited(round.spec().cdn(other))) {
-            return true;
-        }
+        return !FullCdns.limited(round.spec().cdn(other))
+                || exceeded(other, answered, ROOM_BP).stream()
+                        .noneMatch(limit -> limit.cdn().equals(other));
+    }
+
+    /** The limits that are exceeded if up to so many of the users go to another target. */
+    private List<CapacityLimits.Limit> exceeded(CdnId other, AnsweredShares answered, int usersBp) {
         TreeMap<CdnId, Integer> more = new TreeMap<>(answered.asking());
-        int moved = Math.min(ROOM_BP, answered.asking(target));
+        int moved = Math.min(usersBp, answered.asking(target));
         more.merge(target, -moved, Integer::sum);
         more.merge(other, moved, Integer::sum);
         return AnsweredShares.plan(
@@ -575,9 +605,8 @@ final class Blockers {
                         one -> one.equals(region)
                                 ? more
                                 : AnsweredShares.of(round, name, one).asking())
-                .filter(plan -> FullCdns.limits(round, name).exceeded(plan).stream()
-                        .anyMatch(limit -> limit.cdn().equals(other)))
-                .isEmpty();
+                .map(plan -> FullCdns.limits(round, name).exceeded(plan))
+                .orElse(List.of());
     }
 
     private Blocker noQuorum(String why) {

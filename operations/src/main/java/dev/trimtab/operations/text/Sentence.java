@@ -66,7 +66,7 @@ public enum Sentence {
     OBSERVED("Mode observe writes only what an operator asks for"),
     NOT_OURS("The records are not Trimtab's{reason}"),
     DRAINED("{cdn} is healthy, but drained by {actor} ({reason})"),
-    FULL("{cdn} cannot take more users"),
+    FULL("{cdn} cannot take more users{reason}"),
     UNPROVEN("Nothing proves that {cdn} would do better"),
     MOVED_IN_VAIN("{cdn} failed after taking the users of {source}, whose probe may be wrong"),
     ALL_FAIL("Check what they share: {suspects}"),

@@ -3130,6 +3130,33 @@ class ExpectedSharesTest {
     }
 
     @Test
+    void an_alarm_names_the_origin_whose_load_limits_a_failover() {
+        assertThat(alarms("""
+                edge a weight=100 warm=95% cold=50%
+                edge b warm=95% cold=50%
+                origin o capacity=20%
+                1m fail a 100% *
+                end 2m
+                """))
+                .contains("b cannot take more users: origin load of o (18.0 %)")
+                .doesNotContain("trimtab pin");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"1m freeze f everything until 20m", "1m automation recommend"})
+    void a_drain_is_not_blamed_for_a_failover_that_something_else_holds(String holds) {
+        assertThat(alarms("""
+                edge a weight=40
+                edge b weight=40
+                edge c weight=20
+                %s
+                2m fail a 100%% *
+                4m drain d b * until 30m
+                end 5m
+                """.formatted(holds))).contains("failover.blocked").doesNotContain("undrain");
+    }
+
+    @Test
     void a_pin_to_a_sorry_page_is_written_although_all_cdns_work() {
         assertThat(lastShares("""
                 edge a weight=50
