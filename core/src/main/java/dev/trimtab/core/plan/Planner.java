@@ -481,7 +481,7 @@ public final class Planner {
                 || (from.state() instanceof TargetState.Out && !newFault)
                 || from.state() instanceof TargetState.Drained;
         // A small part of a drain also waits after a step of a return, because each step may free a little room.
-        boolean pauses = why == Why.OPERATOR && movedBp < GoalMoves.MORE_BP
+        boolean pauses = (why == Why.OPERATOR && movedBp < GoalMoves.MORE_BP)
                 ? situation.changedLately()
                 : situation.changedWithin(movedBp < LARGE_BP ? Situation.MORE_AFTER : LARGE_AFTER, why);
         return movedBp < MOVE_MIN_BP || (continues && pauses && allocation.roomMayGrow(from.region()));
