@@ -16,6 +16,9 @@ public record Shares(SortedMap<CdnId, Integer> bp) {
     /** 100 % in basis points. */
     public static final int WHOLE = 10_000;
 
+    /** Providers round shares by less than this. */
+    public static final int PROVIDER_ROUNDING_BP = 100;
+
     public Shares {
         TreeMap<CdnId, Integer> copy = new TreeMap<>();
         int sum = 0;

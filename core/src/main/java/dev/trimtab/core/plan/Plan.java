@@ -92,7 +92,7 @@ public record Plan(SteeredName name, SortedMap<RegionId, Shares> shares, SortedM
 
     private static boolean nearlyBetween(int bp, int fromBp, int toBp) {
         int nearest = Math.clamp(bp, Math.min(fromBp, toBp), Math.max(fromBp, toBp));
-        return nearest == 0 ? bp == 0 : Math.abs(bp - nearest) < TargetMemory.WHOLE_STEP_BP;
+        return nearest == 0 ? bp == 0 : Math.abs(bp - nearest) < Shares.PROVIDER_ROUNDING_BP;
     }
 
     /** The plan at the point {@code part} of the way to another one. */

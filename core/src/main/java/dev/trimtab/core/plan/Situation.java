@@ -131,10 +131,13 @@ public record Situation(
         return changed.filter(last -> !reached(last.at().plus(MORE_AFTER))).isPresent();
     }
 
+    private boolean changedByOperator() {
+        return changed.filter(last -> last.move() == Move.OPERATOR).isPresent();
+    }
+
     /** Whether the published plan follows a drain or pin, and none is in force any more. */
     boolean interventionEnded() {
-        return changed.filter(last -> last.move() == Move.OPERATOR).isPresent()
-                && !interventions.changeSharesOf(name.name());
+        return changedByOperator() && !interventions.changeSharesOf(name.name());
     }
 
     /** Whether users are still following the last automatic change; for one pause between steps at most. */
@@ -401,7 +404,7 @@ public record Situation(
 
     /** Whether a target should be the one answer, and an operator made the last change. A later new weight then waits like a return, too. */
     private boolean displacedByOperator(Target target) {
-        return changed.filter(last -> last.move() == Move.OPERATOR).isPresent()
+        return changedByOperator()
                 && targets(target.region())
                         .filter(other -> other.heldBp() > 0 || (other.healthy() && !other.drained()))
                         .max(Target.PREFERRED)

@@ -3,6 +3,7 @@ package dev.trimtab.core.plan;
 import dev.trimtab.core.health.Verdict;
 import dev.trimtab.core.intervention.Intervention;
 import dev.trimtab.core.name.RegionId;
+import dev.trimtab.core.name.Shares;
 import dev.trimtab.core.spec.FailbackSpec;
 import dev.trimtab.core.spec.NameSpec;
 import dev.trimtab.core.spec.TargetSpec;
@@ -18,9 +19,6 @@ import org.jspecify.annotations.Nullable;
  * noted only when a plan that moves them is accepted.
  */
 public final class TargetMemory {
-    /** Providers round shares by less than this. */
-    static final int WHOLE_STEP_BP = 100;
-
     /** Not in every round, because each change of a state is stored. */
     private static final Duration PAUSE_NOTED_EVERY = Duration.ofSeconds(5);
 
@@ -280,7 +278,7 @@ public final class TargetMemory {
                 StateWithRelapses remembered = known.of(region, target.cdn());
                 int share = held.in(region).of(target.cdn());
                 int configured = name.configuredBp(region, target);
-                boolean less = share < configured - WHOLE_STEP_BP || (share == 0 && configured > 0);
+                boolean less = share < configured - Shares.PROVIDER_ROUNDING_BP || (share == 0 && configured > 0);
                 if (less && remembered.state() instanceof TargetState.In) {
                     TargetState targetState = share == 0
                             ? new TargetState.Out(now, name.failback().holdDown(), Optional.empty())

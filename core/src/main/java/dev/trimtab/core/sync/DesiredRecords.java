@@ -5,6 +5,7 @@ import dev.trimtab.core.intervention.Interventions;
 import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.ProviderId;
 import dev.trimtab.core.name.RegionId;
+import dev.trimtab.core.name.Shares;
 import dev.trimtab.core.plan.Move;
 import dev.trimtab.core.plan.TargetState;
 import dev.trimtab.core.plan.TargetStates;
@@ -49,9 +50,6 @@ public record DesiredRecords(
         PublishSpec.Drift driftPolicy,
         SortedMap<ProviderId, DriftDecision> drift,
         boolean settled) {
-    /** Providers round shares by less than this. */
-    private static final int NOTICEABLE_BP = 100;
-
     /** What may be done with the records at the providers. */
     public enum Access {
         WRITE,
@@ -154,7 +152,7 @@ public record DesiredRecords(
         for (RegionId region : publication.plan().shares().keySet()) {
             for (TargetSpec target : name.targets()) {
                 int gainBp = after.shareBp(region, target.answer()) - before.shareBp(region, target.answer());
-                if (Math.abs(gainBp) >= NOTICEABLE_BP) {
+                if (Math.abs(gainBp) >= Shares.PROVIDER_ROUNDING_BP) {
                     (gainBp > 0 ? gaining : losing).add(new TargetStates.Key(region, target.cdn()));
                 }
             }
