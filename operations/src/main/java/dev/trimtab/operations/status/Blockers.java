@@ -573,6 +573,11 @@ final class Blockers {
 
     /** The limit of an origin, if only that keeps the users from an edge. A pin to that edge would be refused. */
     private Optional<Blocker> cacheMisses(CdnId edge) {
+        // An outage can block thousands of names, and calculating their limits is expensive.
+        if (name.spec().targets().stream()
+                .noneMatch(one -> round.spec().cdn(one.cdn()).kind() == CdnKind.ORIGIN)) {
+            return Optional.empty();
+        }
         List<CapacityLimits.Limit> exceeded = exceeded(edge, AnsweredShares.of(round, name, region), Shares.WHOLE);
         if (exceeded.stream().anyMatch(limit -> limit.cdn().equals(edge))) {
             return Optional.empty();
