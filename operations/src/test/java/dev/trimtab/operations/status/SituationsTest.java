@@ -133,6 +133,14 @@ class SituationsTest {
             run(30);
         }
 
+        void removeA() {
+            world.configure(new TreeMap<>(Map.of(
+                    WWW,
+                    Specs.from(world.view().spec())
+                            .targets(List.of(Specs.target(B, 100, List.of(RegionId.DEFAULT))))
+                            .build())));
+        }
+
         /** Resolvers keep each answer for a minute. */
         void longCaches() {
             world.ttl(Duration.ofMinutes(1));
@@ -587,11 +595,7 @@ class SituationsTest {
                             stage.longCaches();
                             stage.fail(A);
                             stage.run(5);
-                            stage.world.configure(new TreeMap<>(Map.of(
-                                    WWW,
-                                    Specs.from(stage.world.view().spec())
-                                            .targets(List.of(Specs.target(B, 100, List.of(RegionId.DEFAULT))))
-                                            .build())));
+                            stage.removeA();
                             stage.run(10);
                         },
                         "38 % of the users of www still get errors, the last ones until 10:03:10 UTC: edge-a fails (no longer configured)",
@@ -847,11 +851,7 @@ class SituationsTest {
         Stage stage = new Stage();
         stage.run(60);
         stage.freeze();
-        stage.world.configure(new TreeMap<>(Map.of(
-                WWW,
-                Specs.from(stage.world.view().spec())
-                        .targets(List.of(Specs.target(B, 100, List.of(RegionId.DEFAULT))))
-                        .build())));
+        stage.removeA();
         stage.run(15);
 
         assertThat(shortened(first(stage).sentence()))
