@@ -117,9 +117,9 @@ final class WaitingPlan {
                         && status.generation().compareTo(plan) < 0;
     }
 
-    /** Whether nobody approved the plan, because the mode has become {@code recommend} since it was accepted. */
+    /** Whether the plan was accepted without an approval, and the mode is now {@code recommend}. */
     private static boolean lacksApproval(Publication accepted, NameState state, StepInput input) {
-        // Approvals are not stored, so that of a stored plan is unknown.
+        // The store keeps no approvals. A plan that was loaded from it may have had one.
         boolean stored = state.withoutWaiting().isEmpty();
         return input.name().automation() == Automation.RECOMMEND
                 && accepted.move() != Move.OPERATOR
