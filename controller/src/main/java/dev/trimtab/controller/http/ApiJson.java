@@ -15,6 +15,7 @@ import dev.trimtab.core.observe.Outcome;
 import dev.trimtab.core.observe.PhaseDurations;
 import dev.trimtab.core.observe.Reading;
 import dev.trimtab.core.plan.Plan;
+import dev.trimtab.core.plan.ShareDivision;
 import dev.trimtab.core.plan.TargetState;
 import dev.trimtab.core.records.Publication;
 import dev.trimtab.core.safety.Decision;
@@ -81,6 +82,7 @@ final class ApiJson {
     private static final ObjectMapper MAPPER = new JsonOutput()
             .as(Verdict.State.class, Enum::name)
             .as(HealthState.class, Enum::name)
+            .as(ShareDivision.class, division -> division.oneAnswer() ? "one-of" : "weights")
             .as(Duration.class, Duration::toMillis)
             .as(Plan.class, NameJson::plan)
             .as(ApiJson.class, object -> object.json)

@@ -82,7 +82,7 @@ class ApiWordsTest {
         JsonArray promised = (JsonArray) JsonPointer.from(pointer).queryJson(CONTRACT);
 
         assertThat(promised).as(pointer).isNotNull();
-        assertThat(ApiJson.list(List.of(type.getEnumConstants())))
+        assertThat(ApiJson.list(List.of(type.getEnumConstants())).stream().distinct())
                 .as(type.getName())
                 .containsExactlyInAnyOrderElementsOf(promised);
     }

@@ -83,13 +83,16 @@ public record StepInput(
 
     /** What the planner knows of a name with this memory. */
     Situation situation(PlanStore.Memory memory) {
+        Optional<Plan> published = memory.publication().map(Publication::plan);
         return new Situation(
                         spec,
                         name,
                         regions,
                         verdicts(),
-                        interventions.forPlanOf(name, regions),
-                        memory.publication().map(Publication::plan),
+                        // A release sets the configured weights as they are.
+                        division.answerable(interventions, name.name(), published)
+                                .forPlanOf(name, regions),
+                        published,
                         WaitingPlan.lastChange(memory),
                         memory.targetStates(),
                         division,

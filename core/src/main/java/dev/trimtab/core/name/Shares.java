@@ -1,6 +1,8 @@
 package dev.trimtab.core.name;
 
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -128,6 +130,21 @@ public record Shares(SortedMap<CdnId, Integer> bp) {
         SortedMap<CdnId, Integer> divided = apportion(WHOLE - shareBp, others);
         divided.put(cdn, shareBp);
         return Optional.of(new Shares(divided));
+    }
+
+    /** What a provider with one answer may make of these shares: one of the largest gets all users. */
+    public List<Shares> singleAnswers() {
+        int most = Collections.max(bp.values());
+        return bp.keySet().stream()
+                .filter(cdn -> of(cdn) == most)
+                .map(cdn -> inProportion(Map.of(cdn, 1L)))
+                .toList();
+    }
+
+    /** The one that it chooses: its present answer, or else the first by name. */
+    public Shares singleAnswer(Shares present) {
+        List<Shares> possible = singleAnswers();
+        return possible.contains(present) ? present : possible.getFirst();
     }
 
     /** Basis points that move to another CDN between this split and the other one. */

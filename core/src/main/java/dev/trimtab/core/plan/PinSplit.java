@@ -11,7 +11,8 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Shares that a pin has left divided although a provider holds one answer.
+ * Shares that are divided although a provider holds one answer: after a pin at {@link ShareDivision#MIXED} providers, after a
+ * release, or because that provider is new.
  *
  * @param given with the shares that are published
  * @param situation in which moves are planned, see {@link Situation#withOneAnswer}

@@ -16,6 +16,9 @@ import java.util.stream.Stream;
 public final class PlanReasons {
     public static final String CONFIGURED = "configured weights";
 
+    /** Follows a reason about a pin where a provider holds one answer. */
+    public static final String ONE_ANSWER = "; a provider without weights gives all users to the pin's largest share";
+
     private PlanReasons() {}
 
     /**
@@ -36,9 +39,10 @@ public final class PlanReasons {
     }
 
     private static List<String> pinned(Situation situation, RegionId region, Intervention.Pin pin) {
+        String oneAnswer = situation.oneAnswer() ? ONE_ANSWER : "";
         return Stream.concat(
                         Stream.of("pinned by " + pin.claim().actor() + ": "
-                                + pin.claim().reason()),
+                                + pin.claim().reason() + oneAnswer),
                         situation
                                 .targets(region)
                                 .filter(target ->

@@ -433,6 +433,14 @@ public record Situation(
         return pin(region).isPresent();
     }
 
+    /** The targets that answer no request, or only with a sorry page. */
+    public Set<TargetStates.Key> servingNothing() {
+        return allTargets().stream()
+                .filter(Target::servesNothing)
+                .map(Target::key)
+                .collect(Collectors.toSet());
+    }
+
     /** The targets that must get no more users, see {@link Target#avoided}. */
     public Set<TargetStates.Key> avoided() {
         return allTargets().stream().filter(Target::avoided).map(Target::key).collect(Collectors.toSet());
@@ -445,7 +453,7 @@ public record Situation(
 
     /** Whether a provider holds one answer at a time, so that all users of a region move or none. */
     public boolean oneAnswer() {
-        return division() == ShareDivision.ONE_OF;
+        return division.oneAnswer();
     }
 
     FailbackSpec failback() {

@@ -155,8 +155,13 @@ public record Capabilities(
 
     /** How shares can be divided when these are all providers of a name. */
     public static ShareDivision commonDivision(Collection<Capabilities> providers) {
-        return providers.stream().map(Capabilities::weights).anyMatch(Weights.ONE_OF::equals)
-                ? ShareDivision.ONE_OF
-                : ShareDivision.WEIGHTS;
+        int withOneAnswer = 0;
+        for (Capabilities provider : providers) {
+            withOneAnswer += provider.weights() == Weights.ONE_OF ? 1 : 0;
+        }
+        if (withOneAnswer == 0) {
+            return ShareDivision.WEIGHTS;
+        }
+        return withOneAnswer == providers.size() ? ShareDivision.ONE_OF : ShareDivision.MIXED;
     }
 }

@@ -403,13 +403,42 @@ public final class Decider {
                     .flatMap(hold -> refused(situation.withoutRemovedRegions(), List.of(hold)));
         }
         if (one instanceof Intervention.Pin pin && !pin.shares().equals(current.in(region))) {
-            // Users of removed CDNs in other regions go with the same write.
-            Plan before = planner.base().with(region, current.in(region));
-            Plan asked = before.with(region, pin.shares());
-            SafetyReview.Input review = input.review(Optional.of(before), asked, Move.OPERATOR);
-            return refused(asked, toNewFault(pin, region).map(List::of).orElseGet(() -> SafetyReview.examine(review)));
+            Shares present = current.in(region);
+            return heldPin(pin, region, present, pin.shares()).or(() -> heldAsOneAnswer(pin, region, present));
         }
         return Optional.empty();
+    }
+
+    /** A provider with one answer gives all its users to the largest share of a pin. The rules must allow that, too. */
+    private Optional<Decision> heldAsOneAnswer(Intervention.Pin pin, RegionId region, Shares present) {
+        if (!situation.oneAnswer()) {
+            return Optional.empty();
+        }
+        return present.singleAnswers().stream()
+                .filter(from -> !pin.shares().singleAnswers().contains(from))
+                .flatMap(from -> heldPin(pin, region, from, pin.shares().singleAnswer(from)).stream())
+                .findFirst();
+    }
+
+    private Optional<Decision> heldPin(Intervention.Pin pin, RegionId region, Shares from, Shares to) {
+        // Users of removed CDNs in other regions go with the same write.
+        Plan before = planner.base().with(region, from);
+        Plan asked = before.with(region, to);
+        SafetyReview.Input review = input.review(Optional.of(before), asked, Move.OPERATOR);
+        List<RuleResult> results = toNewFault(pin, region).map(List::of).orElseGet(() -> SafetyReview.examine(review));
+        return refused(
+                asked,
+                situation.oneAnswer()
+                        ? results.stream().map(Decider::withOneAnswerNote).toList()
+                        : results);
+    }
+
+    /** The rule may have judged other shares than those of the operator's command. */
+    private static RuleResult withOneAnswerNote(RuleResult result) {
+        return result.holds()
+                ? new RuleResult(
+                        result.rule(), result.outcome(), result.reason() + PlanReasons.ONE_ANSWER, result.lifts())
+                : result;
     }
 
     /** The decision about an operator's plan, if a rule holds it. */

@@ -55,7 +55,7 @@ public record NameView(
                         spec,
                         regions(),
                         verdicts,
-                        new Interventions(interventions),
+                        answerableInterventions(),
                         publication.map(Publication::plan),
                         Optional.empty(),
                         targetStates,
@@ -64,6 +64,11 @@ public record NameView(
                         round.gates(),
                         round.at())
                 .withRememberedSlowness();
+    }
+
+    /** The interventions with the shares that pins really give, see {@link ShareDivision#answerable}. */
+    public Interventions answerableInterventions() {
+        return division.answerable(new Interventions(interventions), spec.name(), publication.map(Publication::plan));
     }
 
     /** The verdicts on a CDN, one for each region that has one. */

@@ -13,7 +13,6 @@ import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.name.Shares;
 import dev.trimtab.core.name.SteeredName;
 import dev.trimtab.core.plan.Plan;
-import dev.trimtab.core.plan.ShareDivision;
 import dev.trimtab.core.plan.TargetState;
 import dev.trimtab.core.safety.Decision;
 import dev.trimtab.core.spec.Automation;
@@ -402,7 +401,7 @@ final class NameProblems {
      */
     private Optional<String> deviation(NameView name, RegionId region) {
         Optional<Shares> configured = name.spec().configuredShares(region);
-        if (name.division() == ShareDivision.ONE_OF || name.publication().isEmpty() || configured.isEmpty()) {
+        if (name.division().oneAnswer() || name.publication().isEmpty() || configured.isEmpty()) {
             return Optional.empty();
         }
         if (!name.syncStatuses().isEmpty()

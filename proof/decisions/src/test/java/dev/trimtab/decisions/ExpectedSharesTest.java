@@ -3291,6 +3291,50 @@ class ExpectedSharesTest {
                 """)).containsOnlyKeys("a");
     }
 
+    @ParameterizedTest
+    @CsvSource({"rfc2136, o", "rfc2136, b", "powerdns, o", "powerdns, b"})
+    void the_rules_judge_a_pin_by_what_a_provider_with_one_answer_makes_of_it(String other, String limited) {
+        assertThat(lastSharesAt("dns1", """
+                edge a weight=100
+                edge b atMost=70%%
+                origin o capacity=80%%
+                provider dns1 rfc2136
+                provider dns2 %s
+                1m pin p * a=40%%,%s=60%% until 10m
+                end 2m
+                """.formatted(other, limited))).containsOnlyKeys("a");
+    }
+
+    @Test
+    void with_one_answer_the_smaller_share_of_a_pin_causes_no_alarm_and_no_failover() {
+        String text = """
+                settings default failback=manual
+                edge a
+                edge b capacity=80%
+                edge c weight=100
+                provider dns1 rfc2136
+                1m pin p * a=20%,b=80% until 3m
+                2m fail a 100% *
+                end 4m
+                """;
+
+        assertThat(alarms(text)).doesNotContain("failover.blocked");
+        assertThat(lastShares(text)).containsOnlyKeys("b");
+    }
+
+    @Test
+    void an_even_pin_does_not_let_the_next_one_pass_a_rule() {
+        assertThat(lastSharesAt("dns1", """
+                edge a weight=40 atMost=70%
+                edge b weight=60
+                provider dns1 rfc2136
+                provider dns2 powerdns
+                1m pin p * a=50%,b=50% until 1h
+                2m pin q * a=60%,b=40% until 1h
+                end 3m
+                """)).containsOnlyKeys("b");
+    }
+
     private static Map<String, Integer> lastSharesAt(String provider, String text) {
         return Judge.run(CaseText.read("region default 100%\n" + text)).shares().stream()
                 .filter(answer ->
