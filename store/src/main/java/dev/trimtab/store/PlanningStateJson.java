@@ -33,7 +33,7 @@ final class PlanningStateJson {
     private static final StoredJson JSON = new StoredJson()
             .strict()
             .names(Stored.class, "publication places changes drift")
-            .names(Published.class, "generation move at regions")
+            .names(Published.class, "generation move at regions lastAutomatic")
             .names(Region.class, "sharesBp reasons")
             .names(DriftDecision.class, "course at")
             .names(TargetStates.Key.class, "region cdn")
@@ -58,14 +58,24 @@ final class PlanningStateJson {
 
     private record Region(Shares shares, List<String> reasons) {}
 
-    private record Published(Generation generation, Move move, Instant at, SortedMap<RegionId, Region> regions) {
+    private record Published(
+            Generation generation,
+            Move move,
+            Instant at,
+            SortedMap<RegionId, Region> regions,
+            Optional<Generation> lastAutomatic) {
         static Published of(Publication publication) {
             Plan plan = publication.plan();
             TreeMap<RegionId, Region> regions = new TreeMap<>();
             plan.shares()
                     .forEach((id, shares) ->
                             regions.put(id, new Region(shares, plan.reasons().getOrDefault(id, List.of()))));
-            return new Published(publication.generation(), publication.move(), publication.at(), regions);
+            return new Published(
+                    publication.generation(),
+                    publication.move(),
+                    publication.at(),
+                    regions,
+                    publication.lastAutomatic());
         }
 
         Publication publication(SteeredName name) {
@@ -75,7 +85,7 @@ final class PlanningStateJson {
                 shares.put(id, region.shares);
                 reasons.put(id, region.reasons);
             });
-            return new Publication(new Plan(name, shares, reasons), generation, move, at);
+            return new Publication(new Plan(name, shares, reasons), generation, move, at, lastAutomatic);
         }
     }
 

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.contract.PlanStoreContract;
 import dev.trimtab.core.name.SteeredName;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -52,6 +53,19 @@ class PlanningStateJsonTest {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> PlanningStateJson.read(WWW, stateWith(field, stored)))
                 .withMessage(message);
+    }
+
+    @Test
+    void the_last_automatic_plan_is_kept_and_may_be_missing() {
+        ObjectNode state = PlanningStateJson.json(PlanStoreContract.memory(WWW, 3, 1, "cdn1"));
+        assertThat(PlanningStateJson.read(WWW, state)
+                        .publication()
+                        .orElseThrow()
+                        .lastAutomatic())
+                .isEmpty();
+
+        state.withObjectProperty("publication").set("lastAutomatic", state.at("/publication/generation"));
+        assertThat(PlanningStateJson.json(PlanningStateJson.read(WWW, state))).isEqualTo(state);
     }
 
     private static JsonNode stateWith(String field, String value) {

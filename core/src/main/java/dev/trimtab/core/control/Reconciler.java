@@ -16,6 +16,7 @@ import dev.trimtab.core.plan.TargetState;
 import dev.trimtab.core.plan.TargetStates;
 import dev.trimtab.core.port.PlanStore;
 import dev.trimtab.core.records.DriftDecision;
+import dev.trimtab.core.records.Generation;
 import dev.trimtab.core.records.Publication;
 import dev.trimtab.core.safety.Decider;
 import dev.trimtab.core.safety.Decision;
@@ -258,16 +259,25 @@ public final class Reconciler {
             if (!followsOtherRegion(candidate, decision)) {
                 changes.add(now);
             }
-            long fence = candidate.input().fence().orElseThrow();
-            Plan written = decision.wanted().orElseThrow();
-            publication =
-                    Optional.of(new Publication(written, memory.generation().next(fence), decision.move(), now));
+            publication = Optional.of(publication(decision, memory, candidate.input()));
         }
         // A name that was never published has not moved any users, so no CDN has to return in steps.
         TargetStates states = publication.isEmpty()
                 ? TargetStates.NONE
                 : TargetMemory.after(outcome.situation(), outcome.moves().filter(moves -> decision.writes()));
         return new PlanStore.Memory(publication, states, changes, drift(candidate.input(), memory));
+    }
+
+    private static Publication publication(Decision written, PlanStore.Memory before, StepInput input) {
+        Plan plan = written.wanted().orElseThrow();
+        Generation generation = before.generation().next(input.fence().orElseThrow());
+        boolean requested = written.move() == Move.OPERATOR
+                || input.approved()
+                        .filter(digest -> digest.equals(plan.digest()))
+                        .isPresent();
+        Optional<Generation> lastAutomatic =
+                requested ? before.publication().flatMap(Publication::lastAutomatic) : Optional.of(generation);
+        return new Publication(plan, generation, written.move(), input.now(), lastAutomatic);
     }
 
     /** The leader notes how drift is handled. After a release, earlier changes do not matter. */

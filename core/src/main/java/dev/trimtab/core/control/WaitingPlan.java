@@ -57,7 +57,8 @@ final class WaitingPlan {
                 .filter(before -> before.generation().compareTo(newest.get().generation()) >= 0)
                 .filter(before -> before.publication().orElseThrow().plan().roundsTo(served))
                 .orElseGet(() -> estimatedWithout(waiting, served, since, input));
-        if (!lacksApproval(accepted, state, input) && decidedAgain(accepted.plan(), state.with(earlier), input)) {
+        if (!lacksApproval(accepted, newest.get().generation(), input)
+                && decidedAgain(accepted.plan(), state.with(earlier), input)) {
             return state.with(
                     waiting.with(accepted, TargetMemory.withStepsAt(waiting.targetStates(), since, input.now())));
         }
@@ -117,14 +118,12 @@ final class WaitingPlan {
                         && status.generation().compareTo(plan) < 0;
     }
 
-    /** Whether the plan was accepted without an approval, and the mode is now {@code recommend}. */
-    private static boolean lacksApproval(Publication accepted, NameState state, StepInput input) {
-        // The store keeps no approvals. A plan that was loaded from it may have had one.
-        boolean stored = state.withoutWaiting().isEmpty();
+    /** Whether one of the unwritten plans was accepted without an approval, and the mode is now {@code recommend}. */
+    private static boolean lacksApproval(Publication accepted, Generation written, StepInput input) {
         return input.name().automation() == Automation.RECOMMEND
-                && accepted.move() != Move.OPERATOR
-                && !stored
-                && input.approved().isEmpty();
+                && accepted.lastAutomatic()
+                        .filter(plan -> plan.compareTo(written) > 0)
+                        .isPresent();
     }
 
     /**

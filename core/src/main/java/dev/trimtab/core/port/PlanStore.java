@@ -89,7 +89,8 @@ public interface PlanStore {
         /** A copy of the plan with another generation. */
         public Memory renumbered(Generation generation) {
             return new Memory(
-                    publication.map(plan -> new Publication(plan.plan(), generation, plan.move(), plan.at())),
+                    publication.map(plan ->
+                            new Publication(plan.plan(), generation, plan.move(), plan.at(), plan.lastAutomatic())),
                     targetStates,
                     changes,
                     drift);

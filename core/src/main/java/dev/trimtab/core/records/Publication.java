@@ -7,14 +7,21 @@ import dev.trimtab.core.plan.Plan;
 import dev.trimtab.core.spec.NameSpec;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /**
  * A plan that was accepted for writing, with its generation.
  *
  * @param at when it was accepted
+ * @param lastAutomatic the newest plan up to this one that no operator has asked for or approved; empty if none is known
  */
-public record Publication(Plan plan, Generation generation, Move move, Instant at) {
+public record Publication(Plan plan, Generation generation, Move move, Instant at, Optional<Generation> lastAutomatic) {
+    /** A plan without a known history, such as one that was read from the records. */
+    public Publication(Plan plan, Generation generation, Move move, Instant at) {
+        this(plan, generation, move, at, Optional.empty());
+    }
+
     /** The records for the providers. CDNs without a share are left out. */
     public RecordSet recordSet(NameSpec spec, String owner) {
         TreeMap<RegionId, List<WeightedAnswer>> regional = new TreeMap<>();

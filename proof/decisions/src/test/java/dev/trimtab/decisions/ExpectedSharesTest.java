@@ -3322,6 +3322,41 @@ class ExpectedSharesTest {
         assertThat(lastShares(text)).containsOnlyKeys("b");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"drain d b * until 1h", "restart"})
+    void an_unwritten_failover_needs_an_approval_whatever_has_followed_it(String followed) {
+        String text = """
+                edge a weight=40
+                edge b weight=30
+                edge c weight=30
+                1m50s api dns1 fails
+                2m fail a 100%% *
+                2m30s %s
+                2m50s automation recommend
+                3m api dns1 works
+                end 6m
+                """.formatted(followed);
+
+        assertThat(lastShares(text)).containsEntry("a", 4_000);
+        assertThat(lastShares(text + "5m approve\n")).doesNotContainKey("a");
+    }
+
+    @Test
+    void an_approved_failover_is_written_after_a_restart() {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50
+                0s automation recommend
+                1m api dns1 fails
+                1m10s restart
+                2m fail a 100% *
+                2m20s approve
+                2m40s restart
+                3m api dns1 works
+                end 5m
+                """)).containsOnlyKeys("b");
+    }
+
     @Test
     void an_even_pin_does_not_let_the_next_one_pass_a_rule() {
         assertThat(lastSharesAt("dns1", """
