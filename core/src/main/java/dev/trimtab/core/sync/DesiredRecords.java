@@ -140,7 +140,7 @@ public record DesiredRecords(
     }
 
     /**
-     * Why a change waits: it would move users from a target that may work only to targets that are {@link UnverifiedTargets#avoided}. A
+     * Why a change waits: it would move users only to targets that are {@link UnverifiedTargets#avoided}. A
      * drain, a pin or the mode may keep a plan that is older than a fault. A provider that is behind, or another writer, then serves users
      * better. Empty records and unknown addresses are always replaced, because no target loses users then.
      */
@@ -157,10 +157,7 @@ public record DesiredRecords(
                 }
             }
         }
-        boolean worse = !gaining.isEmpty()
-                && targets.avoided().containsAll(gaining)
-                && losing.stream().anyMatch(targets::mayWork);
-        return worse
+        return targets.worse(losing, gaining)
                 ? Optional.of(
                         "records stay unchanged: the plan would only move users to a failing target or a sorry page")
                 : Optional.empty();

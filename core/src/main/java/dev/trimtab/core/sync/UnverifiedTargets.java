@@ -31,13 +31,16 @@ import java.util.stream.Collectors;
  *     to the answers there. Sorry pages have no verdict and do not count
  * @param failing CDNs that fail in the region according to a quorum; users must leave them
  * @param avoided targets that must get no more users, whatever an earlier plan says
+ * @param servingNothing targets that answer no request, or only with a sorry page
  */
 public record UnverifiedTargets(
         SortedMap<RegionId, SortedSet<CdnId>> doubted,
         SortedMap<RegionId, SortedSet<CdnId>> failing,
-        Set<TargetStates.Key> avoided) {
+        Set<TargetStates.Key> avoided,
+        Set<TargetStates.Key> servingNothing) {
     /** When every target works. */
-    public static final UnverifiedTargets NONE = new UnverifiedTargets(new TreeMap<>(), new TreeMap<>(), Set.of());
+    public static final UnverifiedTargets NONE =
+            new UnverifiedTargets(new TreeMap<>(), new TreeMap<>(), Set.of(), Set.of());
 
     public static UnverifiedTargets of(Situation situation) {
         NameSpec name = situation.name();
@@ -66,7 +69,7 @@ public record UnverifiedTargets(
                         .filter(cdn -> situation.spec().cdn(cdn).kind() != CdnKind.STATIC)
                         .filter(cdn -> !working.contains(cdn) || failingHere.contains(cdn))
                         .collect(Collectors.toCollection(TreeSet::new))));
-        return new UnverifiedTargets(doubted, failing, situation.avoided());
+        return new UnverifiedTargets(doubted, failing, situation.avoided(), situation.servingNothing());
     }
 
     private static boolean allWork(NameSpec name, SortedMap<RegionId, SortedMap<CdnId, Verdict>> verdicts) {
@@ -81,8 +84,14 @@ public record UnverifiedTargets(
         return all;
     }
 
-    /** Whether users may be better off at this target than at an avoided one. */
-    boolean mayWork(TargetStates.Key target) {
+    /** Whether users would go only to avoided targets, and may be better off where they are. Any target may be better than a dead one. */
+    boolean worse(Set<TargetStates.Key> from, Set<TargetStates.Key> to) {
+        return !to.isEmpty()
+                && avoided.containsAll(to)
+                && from.stream().anyMatch(target -> mayWork(target) || servingNothing.containsAll(to));
+    }
+
+    private boolean mayWork(TargetStates.Key target) {
         return !avoided.contains(target)
                 && !failing.getOrDefault(target.region(), new TreeSet<>()).contains(target.cdn());
     }

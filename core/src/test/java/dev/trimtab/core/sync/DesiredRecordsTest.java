@@ -51,7 +51,8 @@ class DesiredRecordsTest {
                 DesiredRecords.Access.WRITE,
                 false,
                 Optional.of(Instant.EPOCH),
-                new UnverifiedTargets(new TreeMap<>(), new TreeMap<>(Map.of(RegionId.DEFAULT, bad)), Set.of()),
+                new UnverifiedTargets(
+                        new TreeMap<>(), new TreeMap<>(Map.of(RegionId.DEFAULT, bad)), Set.of(), Set.of()),
                 PublishSpec.Drift.CORRECT,
                 new TreeMap<>(),
                 true);

@@ -325,7 +325,8 @@ class SyncDecisionProperties {
                     random.nextInt(6) == 0 ? DesiredRecords.Access.READ_ONLY : DesiredRecords.Access.WRITE,
                     byOperator,
                     usually(() -> NOW.minusMillis(random.nextInt(6_000))),
-                    new UnverifiedTargets(new TreeMap<>(), new TreeMap<>(Map.of(RegionId.DEFAULT, failing)), Set.of()),
+                    new UnverifiedTargets(
+                            new TreeMap<>(), new TreeMap<>(Map.of(RegionId.DEFAULT, failing)), Set.of(), Set.of()),
                     any(PublishSpec.Drift.values()),
                     random.nextBoolean()
                             ? new TreeMap<>()

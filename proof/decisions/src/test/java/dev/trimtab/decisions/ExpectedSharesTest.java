@@ -3358,6 +3358,26 @@ class ExpectedSharesTest {
     }
 
     @Test
+    void a_provider_that_is_behind_follows_no_pin_from_a_failing_cdn_to_a_dead_one() {
+        String text = """
+                edge a weight=100
+                edge b
+                provider dns1 powerdns
+                provider dns2 powerdns
+                30s freeze f everything until 1h
+                1m api dns2 fails
+                1m fail a 65% *
+                2m pin p * b=100% until 1h
+                3m fail b 100% *
+                4m api dns2 works
+                end 9m
+                """;
+
+        assertThat(lastSharesAt("dns2", text)).containsOnlyKeys("a");
+        assertThat(lastSharesAt("dns2", text + "7m fail b 0% *\n")).containsOnlyKeys("b");
+    }
+
+    @Test
     void an_even_pin_does_not_let_the_next_one_pass_a_rule() {
         assertThat(lastSharesAt("dns1", """
                 edge a weight=40 atMost=70%
