@@ -177,9 +177,20 @@ final class GoalMoves {
                 }
             }
         }
-        return worthAWrite.test(plan)
-                ? Proposal.of(situation, Why.REBALANCE, same, plan, asks)
-                : warming(refused, plan);
+        if (!worthAWrite.test(plan)) {
+            return warming(refused, plan);
+        }
+        noteGainsByWeight(weighted, plan);
+        return Proposal.of(situation, Why.REBALANCE, same, plan, asks);
+    }
+
+    /** While a target is away, its state would otherwise be the only reason for a move between the others. */
+    private void noteGainsByWeight(Plan weighted, Plan plan) {
+        situation.regions().stream()
+                .filter(region -> !situation.probed(region).allMatch(Target::in))
+                .flatMap(situation::probed)
+                .filter(to -> to.weight() > 0 && Math.min(to.shareIn(weighted), to.shareIn(plan)) > to.heldBp())
+                .forEach(to -> notes.accept(to.region(), to + " gets more users by its weight"));
     }
 
     /** The first users for a cold cache, if even the best plan moves hardly anybody off an overloaded target. */
@@ -679,6 +690,15 @@ final class GoalMoves {
         // With one answer, a target without users is back only when the region has reached its goal.
         boolean back = target.heldBp() > 0 || target.weight() == 0 || (situation.oneAnswer() && arrived(region));
         return back && target.heldBp() + ROUNDING_BP >= fullBp(target);
+    }
+
+    /** Whether a target is below the share that it gets while others without users wait for their return. */
+    boolean belowReachableShare(Target target) {
+        Predicate<Target> waits = other -> other.heldBp() == 0 && staysAway(other);
+        return situation.probed(target.region()).anyMatch(waits)
+                && target.heldBp() + ROUNDING_BP
+                        < target.shareIn(GoalShares.of(situation, removed.emptied(Refused.NOTHING), waits, List.of())
+                                .plan());
     }
 
     /** The share with which a return ends. An origin without a weight gets users only from a failing or full target. */

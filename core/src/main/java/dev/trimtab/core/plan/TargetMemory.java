@@ -91,7 +91,10 @@ public final class TargetMemory {
                     .with(new TargetState.Eased(after, now, relapses.holdDown(failback, now), Optional.empty()));
         }
         return switch (remembered.state()) {
-            case TargetState.In in -> keptSmall(target) ? remembered.with(reducedWithoutMove(target)) : remembered;
+            case TargetState.In in ->
+                keptSmall(target) || degradedWhilePinnedOut(target)
+                        ? remembered.with(reducedWithoutMove(target))
+                        : remembered;
             case TargetState.Out out ->
                 target.ending() && after == 0
                         ? remembered.with(new TargetState.Eased(0, now, out.holdDown(), Optional.empty()))
@@ -115,23 +118,37 @@ public final class TargetMemory {
         return new TargetState.Eased(target.heldBp(), now.minus(failback.stepEvery()), holdDown, Optional.empty());
     }
 
-    /**
-     * Whether a lasting partial fault would move its users, had a pin or an earlier weight not left it so few. That is remembered:
-     * a controller that starts knows nothing of the fault, and would give it all its users at once.
-     */
+    /** Whether it has a lasting partial fault, and a pin or an earlier weight has left it too few users for a move. */
     private boolean keptSmall(Target target) {
-        return target.is(Verdict.State.DEGRADED)
-                && situation.reached(target.verdict().since().plus(ReturnConditions.WORSE_AFTER))
+        return wouldLoseUsers(target)
                 && target.heldBp() > 0
                 && afterBp(target) == target.heldBp()
                 && target.heldBp() <= target.configuredBp() / 2
-                && !situation.limits().full(target)
-                && !situation.pinned(target.region())
+                && !situation.limits().full(target);
+    }
+
+    /**
+     * Whether a lasting partial fault would move its users if it had them. That is remembered. Otherwise it would get them at once when
+     * it looks healthy for a moment: by chance, or after a restart.
+     */
+    private boolean wouldLoseUsers(Target target) {
+        return target.is(Verdict.State.DEGRADED)
+                && situation.reached(target.verdict().since().plus(ReturnConditions.WORSE_AFTER))
                 && situation
                         .probed(target.region())
                         .anyMatch(other -> other.edge()
                                 && other.usable()
                                 && TargetComparison.gains(target.verdict(), other.verdict()));
+    }
+
+    /** Whether a pin leaves a DEGRADED edge without users. Otherwise its return would begin with the first HEALTHY verdict. */
+    private boolean degradedWhilePinnedOut(Target target) {
+        return target.is(Verdict.State.DEGRADED)
+                && target.edge()
+                && target.weight() > 0
+                && target.heldBp() == 0
+                && afterBp(target) == 0
+                && situation.pinned(target.region());
     }
 
     /** Whether a partial fault is a relapse. A CDN that fails only under load looks healthy as soon as it has no users. */
@@ -174,7 +191,7 @@ public final class TargetMemory {
         StateWithRelapses counted = remembered.afterFault()
                 ? remembered.with(remembered.relapses().afterAbsence(away, now).back(now))
                 : remembered;
-        boolean begun = steps || target.returning() || (target.returns().over(left) && !standbyAwaitsReturn(target));
+        boolean begun = steps || target.returning() || (target.returns().over(left) && !awaitsReturn(target));
         if (begun && !situation.pinned(target.region()) && target.usable() && complete(target)) {
             return counted.with(new TargetState.In());
         }
@@ -207,12 +224,19 @@ public final class TargetMemory {
         };
     }
 
-    /** A standby in use gets its warm share, and the users of an origin. After its fault, that must wait for what holds other returns. */
-    private boolean standbyAwaitsReturn(Target target) {
-        return target.standby()
-                && target.remembered().afterFault()
-                && (target.warmBp() > 0 || situation.originStandsIn(target.region()))
-                && (target.returns().asksFirst() || !target.returns().open());
+    /** After a fault, the users whom a rebalancing would bring must wait for what holds other returns. */
+    private boolean awaitsReturn(Target target) {
+        return target.remembered().afterFault()
+                && (target.returns().asksFirst() || !target.returns().open())
+                && gainsOnceInUse(target);
+    }
+
+    /** A standby gets its warm share, and the users of an origin. Other targets get users of one whose own return waits. */
+    private boolean gainsOnceInUse(Target target) {
+        if (target.standby()) {
+            return target.warmBp() > 0 || situation.originStandsIn(target.region());
+        }
+        return target.heldBp() > 0 && GoalMoves.withoutNotes(situation).belowReachableShare(target);
     }
 
     private boolean onlyForLatency(Target to) {
@@ -240,7 +264,7 @@ public final class TargetMemory {
                         new TargetState.Out(eased.steppedAt(), eased.holdDown(), eased.cleanSince(), Optional.empty()))
                 : target.state().out();
         return before.or(() -> Optional.of(new TargetState.Out(now, failback.holdDown(), Optional.empty()))
-                        .filter(any -> target.unhealthy()))
+                        .filter(any -> target.unhealthy() || wouldLoseUsers(target)))
                 .map(out -> noted(target, out));
     }
 

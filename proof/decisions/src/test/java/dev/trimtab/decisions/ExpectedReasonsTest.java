@@ -172,6 +172,22 @@ class ExpectedReasonsTest {
                 """).getLast()).contains("a has more users than it can serve: capacity of a");
     }
 
+    @Test
+    void a_new_weight_is_named_while_another_cdn_is_down() {
+        assertThat(reasons("""
+                edge a weight=40
+                edge b weight=30
+                edge c weight=30
+                1m fail a 100% *
+                2m weight b 90
+                end 3m
+                """))
+                .filteredOn(reason -> reason.startsWith("WRITE REBALANCE"))
+                .singleElement()
+                .asString()
+                .contains("b gets more users by its weight");
+    }
+
     private static List<String> reasons(String text) {
         return Judge.run(CaseText.read("region default 70%\n" + text)).why().stream()
                 .map(why -> why.text())

@@ -3377,6 +3377,62 @@ class ExpectedSharesTest {
         assertThat(lastSharesAt("dns2", text + "7m fail b 0% *\n")).containsOnlyKeys("b");
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            powerdns | pin p * a=1%,b=99% | 9900
+            powerdns | pin p * b=100%     | 10000
+            rfc2136  | pin p * b=100%     | 10000
+            rfc2136  | drain d a *        | 10000
+            """)
+    void a_partial_fault_during_a_pin_or_drain_needs_a_hold_down(String provider, String command, int shareBp) {
+        String text = """
+                edge a weight=60
+                edge b weight=40
+                provider dns1 %s
+                1m %s until 25m
+                2m fail a 15%% *
+                18m fail a 0%% *
+                """.formatted(provider, command);
+
+        assertThat(lastShares(text + "end 35m")).containsEntry("b", shareBp);
+        assertThat(lastShares(text + "end 50m").getOrDefault("b", 0)).isLessThan(shareBp);
+    }
+
+    @Test
+    void a_failover_after_a_pin_does_not_replace_the_approval_of_the_return() {
+        String text = """
+                settings fast failback=manual
+                provider dns1 rfc2136
+                edge a weight=40
+                edge b weight=30
+                edge c weight=30
+                1m pin p * b=100% until 3m
+                2m slow a 300% *
+                4m fail b 100% *
+                5m slow a 100% *
+                end 12m
+                """;
+
+        assertThat(lastShares(text)).containsOnlyKeys("c");
+        assertThat(lastShares(text + "11m approve\n")).containsOnlyKeys("a");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"manual", "window windowFrom=200 windowTo=260"})
+    void no_rebalancing_brings_users_back_while_returns_wait(String failback) {
+        assertThat(lastShares("""
+                settings default failback=%s
+                edge a weight=40
+                edge b weight=30
+                edge c weight=30
+                2m fail a 100%% *
+                4m fail a 0%% *
+                30m fail b 12%% *
+                45m fail b 0%% *
+                end 72m
+                """.formatted(failback))).isEqualTo(Map.of("b", 3_000, "c", 7_000));
+    }
+
     @Test
     void an_even_pin_does_not_let_the_next_one_pass_a_rule() {
         assertThat(lastSharesAt("dns1", """
@@ -3388,6 +3444,18 @@ class ExpectedSharesTest {
                 2m pin q * a=60%,b=40% until 1h
                 end 3m
                 """)).containsOnlyKeys("b");
+    }
+
+    @Test
+    void a_partial_fault_during_a_pin_delays_no_failover() {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50
+                1m pin p * b=100% until 20m
+                2m fail a 15% *
+                21m fail b 100% *
+                end 21m15s
+                """)).containsOnlyKeys("a");
     }
 
     private static Map<String, Integer> lastSharesAt(String provider, String text) {
