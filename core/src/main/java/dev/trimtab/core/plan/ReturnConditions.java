@@ -280,6 +280,7 @@ final class ReturnConditions {
         Duration holdDown = target.remembered().relapses().holdDown(failback, situation.now());
         boolean justReduced = target.state() instanceof TargetState.Eased eased
                 && !(target.ending() && clean())
+                && !TargetComparison.failsFarMore(from.verdict(), verdict)
                 && !situation.reached(eased.steppedAt().plus(holdDown));
         boolean workedBeforeGap = target.remembered()
                 .slowness()

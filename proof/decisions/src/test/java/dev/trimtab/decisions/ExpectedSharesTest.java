@@ -3417,6 +3417,18 @@ class ExpectedSharesTest {
         assertThat(lastShares(text + "11m approve\n")).containsOnlyKeys("a");
     }
 
+    @Test
+    void a_cdn_that_was_just_reduced_takes_users_of_one_that_fails_far_more() {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50
+                2m fail a 12% *
+                17m fail a 4% *
+                18m fail b 30% *
+                end 24m
+                """)).containsEntry("a", 3_500);
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"manual", "window windowFrom=200 windowTo=260"})
     void no_rebalancing_brings_users_back_while_returns_wait(String failback) {
