@@ -126,7 +126,14 @@ final class Comparisons {
                 .filter(approved -> approved > begins + lasts)
                 .min()
                 .orElse(begins + lasts);
-        long allowed = Math.max(Math.max(ends, mayReturn), Math.max(frozen, windowOpens))
+        // Users may stay on a CDN with a few errors, but they do not return to it.
+        long faultsEnd = played.events().stream()
+                .filter(event ->
+                        event instanceof CaseEvent.Fail fail && fail.target().equals(cdn.name()))
+                .mapToLong(CaseEvent::t)
+                .max()
+                .orElse(0);
+        long allowed = Math.max(Math.max(Math.max(ends, faultsEnd), mayReturn), Math.max(frozen, windowOpens))
                 + settings.holdDown()
                 + 2L * settings.stepEvery() * settings.stepsOfReturn();
         if (other.refused().isEmpty() && endsLater > allowed) {
