@@ -2,9 +2,7 @@ package dev.trimtab.cli;
 
 import static dev.trimtab.cli.Output.text;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.cli.Operation.Request;
 import dev.trimtab.core.event.Event;
@@ -26,7 +24,6 @@ import picocli.CommandLine.Option;
                 "List events, oldest first: decisions and what operators should know. --verbose adds all details.",
         footer = {"", "Example: trimtab events --name www.example.com --since 2h"})
 final class EventsCommand extends ApiCommand {
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     /** Page size limit of the API. */
     private static final int PAGE = 500;
@@ -202,16 +199,8 @@ final class EventsCommand extends ApiCommand {
                                 text(event.path("type"))),
                         (event.path("name").isNull() ? "" : text(event.path("name")) + "  ")
                                 + text(event.path("sentence")));
-            case JSON -> output.line(oneLine(event));
+            case JSON -> output.line(event.toString());
             case YAML -> output.printed(event);
-        }
-    }
-
-    private static String oneLine(JsonNode event) {
-        try {
-            return JSON.writeValueAsString(event);
-        } catch (JsonProcessingException impossible) {
-            throw new IllegalStateException("a parsed JSON document can be serialized", impossible);
         }
     }
 }

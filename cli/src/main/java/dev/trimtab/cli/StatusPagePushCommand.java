@@ -1,8 +1,7 @@
 package dev.trimtab.cli;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.trimtab.http.ClientVertx;
 import dev.trimtab.http.Http;
 import dev.trimtab.http.Proxies;
@@ -30,7 +29,7 @@ import picocli.CommandLine.Parameters;
             "Example: trimtab status-page push /var/www/status"
         })
 final class StatusPagePushCommand extends Subcommand implements Callable<Integer> {
-    private static final ObjectMapper JSON = new ObjectMapper();
+
     private static final String JSON_NAME = "status.json";
     private static final String BUCKET = "s3://";
 
@@ -116,9 +115,9 @@ final class StatusPagePushCommand extends Subcommand implements Callable<Integer
 
     private static JsonNode json(String text) {
         try {
-            return JSON.readTree(text);
-        } catch (JsonProcessingException broken) {
-            return JSON.createObjectNode();
+            return JsonTree.read(text);
+        } catch (IOException broken) {
+            return MissingNode.getInstance();
         }
     }
 }

@@ -86,11 +86,15 @@ public final class PkiCommand extends CommandGroup {
     }
 
     private static List<GeneralName> hosts(CommandSpec command, List<String> hosts) {
-        return hosts.stream()
-                .map(host -> PkiHosts.parse(InternationalName.ascii(host).orElse(host))
-                        .orElseThrow(() -> new ParameterException(
-                                command.commandLine(), host + " is neither a DNS name nor an IP address")))
-                .toList();
+        // No lambda may return a GeneralName: picocli would load it, and Java would verify its signed jar for every
+        // `trimtab --help`.
+        List<GeneralName> names = new ArrayList<>();
+        for (String host : hosts) {
+            names.add(PkiHosts.parse(InternationalName.ascii(host).orElse(host))
+                    .orElseThrow(() -> new ParameterException(
+                            command.commandLine(), host + " is neither a DNS name nor an IP address")));
+        }
+        return names;
     }
 
     private static Duration days(CommandSpec command, int days) {
