@@ -91,10 +91,7 @@ public final class TargetMemory {
                     .with(new TargetState.Eased(after, now, relapses.holdDown(failback, now), Optional.empty()));
         }
         return switch (remembered.state()) {
-            case TargetState.In in ->
-                keptSmall(target) || degradedWhilePinnedOut(target)
-                        ? remembered.with(reducedWithoutMove(target))
-                        : remembered;
+            case TargetState.In in -> keptSmall(target) ? remembered.with(reducedWithoutMove(target)) : remembered;
             case TargetState.Out out ->
                 target.ending() && after == 0
                         ? remembered.with(new TargetState.Eased(0, now, out.holdDown(), Optional.empty()))
@@ -121,7 +118,7 @@ public final class TargetMemory {
     /** Whether it has a lasting partial fault, and a pin or an earlier weight has left it too few users for a move. */
     private boolean keptSmall(Target target) {
         return wouldLoseUsers(target)
-                && target.heldBp() > 0
+                && (target.heldBp() > 0 || emptiedByPin(target))
                 && afterBp(target) == target.heldBp()
                 && target.heldBp() <= target.configuredBp() / 2
                 && !situation.limits().full(target);
@@ -141,14 +138,9 @@ public final class TargetMemory {
                                 && TargetComparison.gains(target.verdict(), other.verdict()));
     }
 
-    /** Whether a pin leaves a DEGRADED edge without users. Otherwise its return would begin with the first HEALTHY verdict. */
-    private boolean degradedWhilePinnedOut(Target target) {
-        return target.is(Verdict.State.DEGRADED)
-                && target.edge()
-                && target.weight() > 0
-                && target.heldBp() == 0
-                && afterBp(target) == 0
-                && situation.pinned(target.region());
+    /** For a target in use without users. It gets none after the pin either, until it is HEALTHY. */
+    private boolean emptiedByPin(Target target) {
+        return target.weight() > 0 && (situation.pinned(target.region()) || situation.interventionEnded());
     }
 
     /** Whether a partial fault is a relapse. A CDN that fails only under load looks healthy as soon as it has no users. */

@@ -8,6 +8,7 @@ import dev.trimtab.core.name.ProviderId;
 import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.plan.ShareDivision;
 import dev.trimtab.core.plan.Situation;
+import dev.trimtab.core.plan.TargetState;
 import dev.trimtab.core.plan.TargetStates;
 import dev.trimtab.core.records.Publication;
 import dev.trimtab.core.safety.Decision;
@@ -69,6 +70,16 @@ public record NameView(
     /** The interventions with the shares that pins really give, see {@link ShareDivision#answerable}. */
     public Interventions answerableInterventions() {
         return division.answerable(new Interventions(interventions), spec.name(), publication.map(Publication::plan));
+    }
+
+    /** Whether a CDN counts as reduced, but a pin sets its share. The state then only remembers a fault for the time after the pin. */
+    public boolean reducedUnderPin(RegionId region, CdnId cdn) {
+        return targetStates.of(region, cdn).state() instanceof TargetState.Eased
+                && answerableInterventions()
+                        .pinOf(spec.name(), region)
+                        .flatMap(pin -> publication.filter(
+                                published -> published.plan().in(region).equals(pin.shares())))
+                        .isPresent();
     }
 
     /** The verdicts on a CDN, one for each region that has one. */

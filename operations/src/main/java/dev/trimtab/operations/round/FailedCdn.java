@@ -109,7 +109,7 @@ final class FailedCdn {
         CdnId cdn = verdict.target().cdn();
         TargetState state = name.targetStates().of(region, cdn).state();
         boolean left = unhealthy ? state instanceof TargetState.Out : state instanceof TargetState.Eased;
-        return waits(name, verdict) || (left && weight(name, region, cdn) > 0);
+        return waits(name, verdict) || (left && weight(name, region, cdn) > 0 && !name.reducedUnderPin(region, cdn));
     }
 
     /** Whether the CDN had users in this round who should leave it. */

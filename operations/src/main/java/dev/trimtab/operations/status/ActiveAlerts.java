@@ -161,7 +161,8 @@ public final class ActiveAlerts {
                     removed(name, key);
                     return;
                 }
-                if (blocked.getOrDefault(name.spec().name(), Set.of()).contains(key)) {
+                if (blocked.getOrDefault(name.spec().name(), Set.of()).contains(key)
+                        || name.reducedUnderPin(key.region(), key.cdn())) {
                     unclear.add(Alert.key(Kind.FAILOVER, key.cdn().value()));
                 } else if (name.spec().automation() != Automation.OBSERVE) {
                     failover(name, key, targetState.state());

@@ -5,7 +5,6 @@ import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.HostName;
 import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.name.Shares;
-import dev.trimtab.core.plan.StateWithRelapses;
 import dev.trimtab.core.plan.TargetState;
 import dev.trimtab.core.spec.Automation;
 import dev.trimtab.core.status.NameView;
@@ -167,9 +166,11 @@ public record PublicStatus(Instant at, State state, List<Service> services, int 
                 // Automation moves no users of this name, so the remembered states say nothing about them.
                 return worst;
             }
-            for (StateWithRelapses targetState :
-                    name.targetStates().byRegionAndCdn().values()) {
-                worst = worst.or(of(targetState.state()));
+            for (var target : name.targetStates().byRegionAndCdn().entrySet()) {
+                if (!name.reducedUnderPin(
+                        target.getKey().region(), target.getKey().cdn())) {
+                    worst = worst.or(of(target.getValue().state()));
+                }
             }
             return worst;
         }

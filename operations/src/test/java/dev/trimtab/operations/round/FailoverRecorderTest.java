@@ -11,6 +11,7 @@ import dev.trimtab.core.control.World;
 import dev.trimtab.core.health.Verdict;
 import dev.trimtab.core.intervention.Intervention;
 import dev.trimtab.core.name.CdnId;
+import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.name.Shares;
 import dev.trimtab.core.name.SteeredName;
 import dev.trimtab.core.observe.LoadSignals;
@@ -22,6 +23,7 @@ import dev.trimtab.core.spec.DetectSpec;
 import dev.trimtab.core.spec.FailureClass;
 import dev.trimtab.core.spec.NameSpec;
 import dev.trimtab.core.status.NameView;
+import dev.trimtab.core.status.RoundView;
 import dev.trimtab.operations.drill.Drill;
 import dev.trimtab.operations.drill.DrillCommands;
 import dev.trimtab.operations.drill.DrillFinding;
@@ -34,6 +36,7 @@ import dev.trimtab.operations.drill.FailoverCourse;
 import dev.trimtab.operations.fake.MemoryDrills;
 import dev.trimtab.operations.port.DrillStore;
 import dev.trimtab.operations.status.ActiveAlerts;
+import dev.trimtab.operations.status.PublicStatus;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -314,6 +317,26 @@ class FailoverRecorderTest {
                 new Intervention.Claim("anna", "outage", world.now, world.now.plusSeconds(3_600), new TreeSet<>()));
         world.interventions().put(drain);
         return drain;
+    }
+
+    @Test
+    void a_partial_fault_of_a_cdn_that_a_pin_has_emptied_is_no_failover() {
+        Intervention.Claim claim =
+                new Intervention.Claim("anna", "maintenance", world.now, world.now.plusSeconds(3_600), new TreeSet<>());
+        world.interventions()
+                .put(new Intervention.Pin(
+                        "pin-1", World.WWW, Optional.empty(), Shares.inProportion(Map.of(B, 1L)), claim));
+        failPartly(Duration.ofMinutes(8));
+        world.run(Duration.ofMinutes(10));
+
+        RoundView round = world.loop().view().orElseThrow();
+        assertThat(world.view().targetStates().of(RegionId.DEFAULT, A).state().returnsAt())
+                .as("its hold-down")
+                .isPresent();
+        assertThat(drills.all()).isEmpty();
+        assertThat(ActiveAlerts.of(round, List.of(), List.of(), World.START).lasting())
+                .isEmpty();
+        assertThat(PublicStatus.of(round, host -> true, world.now).state()).isEqualTo(PublicStatus.State.OPERATIONAL);
     }
 
     @Test

@@ -3408,13 +3408,13 @@ class ExpectedSharesTest {
                 edge c weight=30
                 1m pin p * b=100% until 3m
                 2m slow a 300% *
-                4m fail b 100% *
-                5m slow a 100% *
-                end 12m
+                9m fail b 100% *
+                10m slow a 100% *
+                end 17m
                 """;
 
         assertThat(lastShares(text)).containsOnlyKeys("c");
-        assertThat(lastShares(text + "11m approve\n")).containsOnlyKeys("a");
+        assertThat(lastShares(text + "16m approve\n")).containsOnlyKeys("a");
     }
 
     @Test
@@ -3468,6 +3468,18 @@ class ExpectedSharesTest {
                 21m fail b 100% *
                 end 21m15s
                 """)).containsOnlyKeys("a");
+    }
+
+    @Test
+    void two_slow_minutes_during_a_pin_delay_no_return() {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50
+                1m pin p * b=100% until 10m
+                5m slow a 400% *
+                7m slow a 100% *
+                end 11m
+                """)).containsEntry("a", 100);
     }
 
     private static Map<String, Integer> lastSharesAt(String provider, String text) {
