@@ -24,7 +24,6 @@ import picocli.CommandLine.Option;
                 "List events, oldest first: decisions and what operators should know. --verbose adds all details.",
         footer = {"", "Example: trimtab events --name www.example.com --since 2h"})
 final class EventsCommand extends ApiCommand {
-
     /** Page size limit of the API. */
     private static final int PAGE = 500;
 

@@ -29,7 +29,6 @@ import picocli.CommandLine.Parameters;
             "Example: trimtab status-page push /var/www/status"
         })
 final class StatusPagePushCommand extends Subcommand implements Callable<Integer> {
-
     private static final String JSON_NAME = "status.json";
     private static final String BUCKET = "s3://";
 

@@ -31,6 +31,7 @@ import io.vertx.core.json.JsonObject;
 import io.vertx.core.json.pointer.JsonPointer;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -74,6 +75,11 @@ class ApiWordsTest {
                 arguments(Verdict.State.class, "Verdict.state"));
     }
 
+    @Test
+    void mixed_providers_keep_the_word_for_one_answer() {
+        assertThat(ApiJson.list(List.of(ShareDivision.MIXED))).containsExactly("one-of");
+    }
+
     @ParameterizedTest(name = "{1}")
     @MethodSource
     void the_constants_are_the_words_of_the_contract(Class<? extends Enum<?>> type, String field) {
@@ -82,8 +88,9 @@ class ApiWordsTest {
         JsonArray promised = (JsonArray) JsonPointer.from(pointer).queryJson(CONTRACT);
 
         assertThat(promised).as(pointer).isNotNull();
-        assertThat(ApiJson.list(List.of(type.getEnumConstants())).stream().distinct())
-                .as(type.getName())
-                .containsExactlyInAnyOrderElementsOf(promised);
+        List<?> withOwnWord = Stream.of(type.getEnumConstants())
+                .filter(constant -> constant != ShareDivision.MIXED)
+                .toList();
+        assertThat(ApiJson.list(withOwnWord)).as(type.getName()).containsExactlyInAnyOrderElementsOf(promised);
     }
 }

@@ -90,7 +90,7 @@ public record StepInput(
                         regions,
                         verdicts(),
                         // A release sets the configured weights as they are.
-                        division.answerable(interventions, name.name(), published)
+                        division.effective(interventions, name.name(), published)
                                 .forPlanOf(name, regions),
                         published,
                         WaitingPlan.lastChange(memory),

@@ -141,7 +141,7 @@ public record Shares(SortedMap<CdnId, Integer> bp) {
                 .toList();
     }
 
-    /** The one that it chooses: its present answer, or else the first by name. */
+    /** The answer that such a provider chooses. Of equal shares, it keeps its present answer, or else takes the first by name. */
     public Shares singleAnswer(Shares present) {
         List<Shares> possible = singleAnswers();
         return possible.contains(present) ? present : possible.getFirst();

@@ -33,10 +33,10 @@ public enum ShareDivision {
     }
 
     /**
-     * The interventions of a name as DNS can answer them. Where no provider can split users, a pin gives all to its largest share.
-     * Otherwise rules and alarms would be about shares that nobody gets.
+     * The interventions of a name with their real effect. If no provider has weights, the target with a pin's largest share gets all
+     * users. Safety rules and alarms then use the shares that DNS serves.
      */
-    public Interventions answerable(Interventions asked, SteeredName name, Optional<Plan> published) {
+    public Interventions effective(Interventions asked, SteeredName name, Optional<Plan> published) {
         if (this != ONE_OF || !asked.changeSharesOf(name)) {
             return asked;
         }

@@ -117,16 +117,17 @@ public final class TargetMemory {
 
     /** Whether it has a lasting partial fault, and a pin or an earlier weight has left it too few users for a move. */
     private boolean keptSmall(Target target) {
-        return wouldLoseUsers(target)
+        return target.is(Verdict.State.DEGRADED)
                 && (target.heldBp() > 0 || emptiedByPin(target))
                 && afterBp(target) == target.heldBp()
                 && target.heldBp() <= target.configuredBp() / 2
+                && wouldLoseUsers(target)
                 && !situation.limits().full(target);
     }
 
     /**
-     * Whether a lasting partial fault would move its users if it had them. That is remembered. Otherwise it would get them at once when
-     * it looks healthy for a moment: by chance, or after a restart.
+     * Whether the target has been DEGRADED for five minutes, and another edge is better. It then needs a hold-down even if no users
+     * left it, because it may look healthy for a moment: by chance, or after a restart.
      */
     private boolean wouldLoseUsers(Target target) {
         return target.is(Verdict.State.DEGRADED)
@@ -138,7 +139,7 @@ public final class TargetMemory {
                                 && TargetComparison.gains(target.verdict(), other.verdict()));
     }
 
-    /** For a target in use without users. It gets none after the pin either, until it is HEALTHY. */
+    /** Whether a pin explains why this target has no users. After the pin, it stays empty until it is HEALTHY. */
     private boolean emptiedByPin(Target target) {
         return target.weight() > 0 && (situation.pinned(target.region()) || situation.interventionEnded());
     }
@@ -183,7 +184,7 @@ public final class TargetMemory {
         StateWithRelapses counted = remembered.afterFault()
                 ? remembered.with(remembered.relapses().afterAbsence(away, now).back(now))
                 : remembered;
-        boolean begun = steps || target.returning() || (target.returns().over(left) && !awaitsReturn(target));
+        boolean begun = steps || target.returning() || (target.returns().over(left) && !wouldBypassFailback(target));
         if (begun && !situation.pinned(target.region()) && target.usable() && complete(target)) {
             return counted.with(new TargetState.In());
         }
@@ -216,8 +217,8 @@ public final class TargetMemory {
         };
     }
 
-    /** After a fault, the users whom a rebalancing would bring must wait for what holds other returns. */
-    private boolean awaitsReturn(Target target) {
+    /** Whether a recovered target must stay away, because a rebalancing would give it users without approval or while returns are closed. */
+    private boolean wouldBypassFailback(Target target) {
         return target.remembered().afterFault()
                 && (target.returns().asksFirst() || !target.returns().open())
                 && gainsOnceInUse(target);

@@ -56,7 +56,7 @@ public record NameView(
                         spec,
                         regions(),
                         verdicts,
-                        answerableInterventions(),
+                        effectiveInterventions(),
                         publication.map(Publication::plan),
                         Optional.empty(),
                         targetStates,
@@ -67,15 +67,15 @@ public record NameView(
                 .withRememberedSlowness();
     }
 
-    /** The interventions with the shares that pins really give, see {@link ShareDivision#answerable}. */
-    public Interventions answerableInterventions() {
-        return division.answerable(new Interventions(interventions), spec.name(), publication.map(Publication::plan));
+    /** The interventions with the shares that pins really give, see {@link ShareDivision#effective}. */
+    public Interventions effectiveInterventions() {
+        return division.effective(new Interventions(interventions), spec.name(), publication.map(Publication::plan));
     }
 
     /** Whether a CDN counts as reduced, but a pin sets its share. The state then only remembers a fault for the time after the pin. */
     public boolean reducedUnderPin(RegionId region, CdnId cdn) {
         return targetStates.of(region, cdn).state() instanceof TargetState.Eased
-                && answerableInterventions()
+                && effectiveInterventions()
                         .pinOf(spec.name(), region)
                         .flatMap(pin -> publication.filter(
                                 published -> published.plan().in(region).equals(pin.shares())))

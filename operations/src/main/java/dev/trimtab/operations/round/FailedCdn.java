@@ -140,7 +140,7 @@ final class FailedCdn {
 
     /** The operator's pin that takes all users from the CDN with this decision. */
     private static Optional<Intervention.Pin> pin(NameView name, RegionId region, CdnId cdn) {
-        return name.answerableInterventions()
+        return name.effectiveInterventions()
                 .pinOf(name.spec().name(), region)
                 .filter(pin -> name.decision().move() == Move.OPERATOR
                         && pin.shares().of(cdn) == 0

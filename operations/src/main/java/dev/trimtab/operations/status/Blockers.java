@@ -528,7 +528,7 @@ final class Blockers {
 
     private Optional<Intervention.Pin> publishedPin() {
         Optional<Shares> published = name.decision().current().map(plan -> plan.in(region));
-        return new Interventions(name.answerableInterventions().active().stream()
+        return new Interventions(name.effectiveInterventions().active().stream()
                         .filter(one ->
                                 one instanceof Intervention.Pin pin && published.equals(Optional.of(pin.shares())))
                         .toList())
