@@ -188,13 +188,13 @@ final class Departures {
                         && situation.reached(mayReturnFrom(other))
                         && TargetComparison.clearlyBetter(failing, other.verdict())
                         && originWaitsUntil(failing, other).isEmpty());
-        Predicate<Target> unproven = other -> awaitsProbe(failing, other);
+        Predicate<Target> unproven = other -> lacksProof(failing, other);
         List<Target> order = flat(ranked(unproven.or(better))).toList();
         List<Target> ready = order.stream()
-                .takeWhile(to -> awaitedEdge(order, to, unproven).isEmpty())
+                .takeWhile(to -> awaitedEdge(failing, order, to).isEmpty())
                 .toList();
         Optional<Target> awaited =
-                order.stream().skip(ready.size()).findFirst().flatMap(to -> awaitedEdge(order, to, unproven));
+                order.stream().skip(ready.size()).findFirst().flatMap(to -> awaitedEdge(failing, order, to));
         Predicate<Target> takes = unproven.negate().and(ready::contains);
         // With one answer, all users go to an edge even if it is too small, see Planner.overloaded.
         boolean toEdge = situation.oneAnswer() && ready.stream().anyMatch(takes.and(Target::edge));
@@ -252,11 +252,9 @@ final class Departures {
                 .filter(until -> !situation.reached(until));
     }
 
-    /** Whether a working edge lacks only its proof, and its next probe may still bring that. */
-    private boolean awaitsProbe(Verdict failing, Target other) {
-        DetectSpec detect = situation.name().detect();
-        return !situation.reached(failing.since().plus(detect.interval()).plus(detect.timeout()))
-                && other.edge()
+    /** Whether a working edge lacks only its proof. */
+    private boolean lacksProof(Verdict failing, Target other) {
+        return other.edge()
                 && situation.reached(mayReturnFrom(other))
                 && TargetComparison.unproven(failing, other.verdict());
     }
@@ -265,10 +263,29 @@ final class Departures {
      * An unproven edge that comes before an origin, or before an edge with far more errors. These wait for its next probe:
      * otherwise the order in which reports arrive would decide where users go.
      */
-    private static Optional<Target> awaitedEdge(List<Target> order, Target to, Predicate<Target> unproven) {
+    private Optional<Target> awaitedEdge(Verdict failing, List<Target> order, Target to) {
+        DetectSpec detect = situation.name().detect();
+        boolean overdue =
+                situation.reached(failing.since().plus(detect.interval()).plus(detect.timeout()));
+        if (overdue && !waitsWithoutDeadline(failing, to)) {
+            return Optional.empty();
+        }
         return order.subList(0, order.indexOf(to)).stream()
-                .filter(edge -> (!to.edge() || outranks(edge, to)) && unproven.test(edge))
+                .filter(edge -> (!to.edge() || outranks(edge, to)) && lacksProof(failing, edge))
                 .findFirst();
+    }
+
+    /**
+     * During intermittent errors, each run of failures needs a new proof, however old the verdict is. A blind agent may never bring
+     * it. So only an edge that would help users little keeps waiting, and only until a probe fails constantly.
+     */
+    private static boolean waitsWithoutDeadline(Verdict failing, Target to) {
+        CdnId from = failing.target().cdn();
+        Verdict other = to.verdict();
+        boolean constant =
+                failing.evidence().last().allFailed() || other.proof().coversLastingFault(from);
+        boolean helpsLittle = to.failsPartly() && other.evidence().window().ratio() >= TargetComparison.LARGE;
+        return to.edge() && other.proof().covers(from) && helpsLittle && !constant;
     }
 
     /**

@@ -110,6 +110,24 @@ class ProofOrderTest {
     }
 
     @Test
+    void each_run_of_failures_needs_a_new_proof_even_if_the_check_stays_unhealthy() {
+        for (long at = 1_000; at <= 5_000; at += 1_000) {
+            a(FAIL, at, 30);
+            report(at, at);
+        }
+        b(PASS, 5_500, 30);
+        a(PASS, 6_000, 30);
+        report(6_000, 6_000);
+
+        a(FAIL, 7_000, 30);
+        report(7_000, 7_000);
+
+        assertThat(bPassedAfterAFailed())
+                .as("this run may be an outage of both")
+                .isFalse();
+    }
+
+    @Test
     void a_check_that_recovered_counts_once_the_other_has_failed_again() {
         a(FAIL, 1_000, 30);
         b(FAIL, 1_100, 30);

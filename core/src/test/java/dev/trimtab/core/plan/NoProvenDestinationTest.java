@@ -122,6 +122,35 @@ class NoProvenDestinationTest {
         assertThat(bench.share(B)).isEqualTo(3_000);
     }
 
+    @Test
+    void a_working_origin_waits_no_longer_during_intermittent_errors() {
+        onlyTheOriginIsProven();
+        bench.says(A, State.UNHEALTHY, 0.7);
+
+        bench.after(Duration.ofSeconds(20));
+
+        assertThat(bench.share(ORIGIN)).isEqualTo(7_000);
+    }
+
+    @Test
+    void an_edge_with_many_errors_waits_for_a_better_one_until_the_fault_is_constant() {
+        bench.edge(C, 0);
+        bench.says(C, State.HEALTHY, 0);
+        bench.round();
+        bench.says(A, State.UNHEALTHY, 0.8);
+        bench.says(C, State.DEGRADED, 0.25);
+        passed(B, 1);
+        passed(C, 2);
+        passed(ORIGIN, 0);
+
+        bench.after(Duration.ofMinutes(10));
+        assertThat(bench.share(A)).isEqualTo(7_000);
+
+        bench.says(A, State.UNHEALTHY, 1);
+        bench.after(Duration.ofSeconds(20));
+        assertThat(bench.share(C)).isEqualTo(7_000);
+    }
+
     private void onlyTheOriginIsProven() {
         bench.cdn(Specs.origin(ORIGIN).maxShareBp(10_000));
         bench.round();
