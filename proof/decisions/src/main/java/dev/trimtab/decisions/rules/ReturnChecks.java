@@ -61,10 +61,14 @@ final class ReturnChecks implements Check {
     private static void begins(Situation now, String region, String cdn, Findings findings) {
         Settings settings = now.settings();
         String seen = at(now, region, cdn + " gets users back: " + now.before(region) + " to " + now.shares(region));
-        if (!settings.windowOpen(now.t())) {
+        boolean full = Left.full(now, region);
+        // An origin without weight has no share that users could return to.
+        boolean overflow = full
+                && now.all(Cdn.Kind.ORIGIN).contains(cdn)
+                && now.configuration().cdn(cdn).orElseThrow().weight(region) == 0;
+        if (!settings.windowOpen(now.t()) && !overflow) {
             findings.add(Rule.WINDOW, seen);
         }
-        boolean full = Left.full(now, region);
         if (settings.failback().equals("manual") && now.t() - now.approvedAt() > 3 && !full) {
             findings.add(Rule.APPROVAL, seen);
         }
