@@ -63,6 +63,18 @@ public final class PlanReasons {
         return fits ? CONFIGURED : CONFIGURED + ", as far as capacities allow";
     }
 
+    /** By region, the targets that keep their users although some of their requests fail. For regions without another reason. */
+    public static SortedMap<RegionId, List<String>> toleratedErrors(Situation situation) {
+        TreeMap<RegionId, List<String>> reasons = new TreeMap<>();
+        situation.regions().stream()
+                .flatMap(situation::probed)
+                .filter(target -> target.heldBp() > 0 && target.failsPartly())
+                .forEach(target -> reasons.computeIfAbsent(target.region(), added -> new ArrayList<>())
+                        .add(target + " is degraded and keeps " + target.shareInWords(target.heldBp())
+                                + ": no other CDN that may take users now is much better"));
+        return reasons;
+    }
+
     /** The reasons of a name without problems. */
     public static Plan configured(Plan plan) {
         TreeMap<RegionId, List<String>> reasons = new TreeMap<>();

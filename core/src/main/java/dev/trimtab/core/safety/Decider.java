@@ -656,6 +656,7 @@ public final class Decider {
             return "users stay on a failing target: " + summary(reasons);
         }
         reasons.values().removeIf(reason -> reason.startsWith(PlanReasons.CONFIGURED));
+        joined(PlanReasons.toleratedErrors(situation)).forEach((region, text) -> reasons.putIfAbsent(region, text));
         return reasons.isEmpty() ? AS_PLANNED : summary(reasons);
     }
 

@@ -188,6 +188,16 @@ class ExpectedReasonsTest {
                 .contains("b gets more users by its weight");
     }
 
+    @Test
+    void the_reason_names_a_degraded_cdn_that_keeps_its_users() {
+        assertThat(reasons("""
+                edge a weight=100
+                origin o
+                1m fail a 15% *
+                end 10m
+                """)).last().asString().contains("a is degraded and keeps 100 %: no other CDN");
+    }
+
     private static List<String> reasons(String text) {
         return Judge.run(CaseText.read("region default 70%\n" + text)).why().stream()
                 .map(why -> why.text())
