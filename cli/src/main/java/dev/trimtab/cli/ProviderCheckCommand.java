@@ -173,7 +173,7 @@ final class ProviderCheckCommand extends OfflineCommand {
         ZoneSurveyor surveyor = new ZoneSurveyor(resolvers.addresses(), InstantSource.system());
         Vertx vertx = ClientVertx.open();
         Adapters adapters = new Adapters(
-                () -> vertx,
+                Optional.of(vertx),
                 System.getenv(),
                 InstantSource.system(),
                 (id, trouble) -> err.println("provider " + id + ": " + trouble));

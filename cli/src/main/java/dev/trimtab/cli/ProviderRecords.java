@@ -61,7 +61,7 @@ final class ProviderRecords {
                 new TreeMap<>(Map.of("path", path.toAbsolutePath().toString()))));
         try {
             return new Adapters(
-                            () -> vertx,
+                            Optional.of(vertx),
                             System.getenv(),
                             InstantSource.system(),
                             (id, trouble) -> err.println("trimtab: " + trouble))

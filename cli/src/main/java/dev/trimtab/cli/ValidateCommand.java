@@ -14,14 +14,12 @@ import dev.trimtab.core.spec.NameSpec;
 import dev.trimtab.core.spec.ProbeKind;
 import dev.trimtab.core.spec.ProviderSpec;
 import dev.trimtab.core.spec.Spec;
-import dev.trimtab.http.ClientVertx;
 import dev.trimtab.link.message.Assignments;
 import dev.trimtab.operations.status.UnrehearsedProviders;
 import dev.trimtab.provider.Adapters;
 import dev.trimtab.provider.ProviderTypes;
 import dev.trimtab.provider.adapter.AdapterDefinition;
 import dev.trimtab.text.Counts;
-import io.vertx.core.Vertx;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -30,6 +28,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -88,31 +87,19 @@ final class ValidateCommand extends OfflineCommand {
         if (!(result instanceof ConfigResult.Good good)) {
             return result;
         }
-        List<ProviderSpec> external = good.spec().providers().values().stream()
-                .filter(provider -> !provider.type().equals("embedded"))
-                .toList();
-        if (external.isEmpty()) {
-            return good;
-        }
         List<Problem> problems = new ArrayList<>();
-        Vertx vertx = ClientVertx.open();
-        try {
-            // No adapter connects or reads a key before its first call.
-            Adapters adapters = new Adapters(() -> vertx, Map.of(), InstantSource.system(), (provider, trouble) -> {});
-            for (ProviderSpec provider : external) {
-                try {
-                    adapters.open(AdapterDefinition.of(good.spec(), provider)).ifPresent(DnsProvider::close);
-                } catch (IllegalArgumentException refused) {
-                    problems.add(new Problem(
-                            Problem.Severity.ERROR,
-                            "providers." + provider.id(),
-                            0,
-                            String.valueOf(refused.getMessage())));
-                }
+
+        // No adapter connects or reads a key before its first call.
+        Adapters adapters = new Adapters(Optional.empty(), Map.of(), InstantSource.system(), (provider, trouble) -> {});
+        for (ProviderSpec provider : good.spec().providers().values()) {
+            try {
+                adapters.open(AdapterDefinition.of(good.spec(), provider)).ifPresent(DnsProvider::close);
+            } catch (IllegalArgumentException refused) {
+                problems.add(new Problem(
+                        Problem.Severity.ERROR, "providers." + provider.id(), 0, String.valueOf(refused.getMessage())));
             }
-        } finally {
-            vertx.close().await();
         }
+
         return problems.isEmpty() ? good : new ConfigResult.Bad(problems);
     }
 

@@ -42,6 +42,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 import javax.net.ssl.TrustManager;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Sends one HTTP request within a total time limit, through a proxy if the environment sets one. Blocking: never call
@@ -60,7 +61,10 @@ public final class Http implements AutoCloseable {
     /** Type of the body that {@link #form} writes. */
     public static final String FORM = "application/x-www-form-urlencoded";
 
-    private final HttpClient client;
+    /** Sends nothing, and needs no Vert.x. */
+    public static final Http OFFLINE = new Http();
+
+    private final @Nullable HttpClient client;
     private final Proxies proxies;
     private final OtherClocks clocks;
 
@@ -137,6 +141,12 @@ public final class Http implements AutoCloseable {
     /** @param clocks receives the time in each answer */
     public Http(Vertx vertx, Proxies proxies, OtherClocks clocks) {
         this(vertx, proxies, Optional.empty(), clocks);
+    }
+
+    private Http() {
+        this.proxies = Proxies.NONE;
+        this.clocks = new OtherClocks();
+        this.client = null;
     }
 
     private Http(Vertx vertx, Proxies proxies, Optional<TrustManager> trust, OtherClocks clocks) {
@@ -254,6 +264,9 @@ public final class Http implements AutoCloseable {
     /** @param bytes after so many, the rest of the body is not read */
     private Result<Answer> exchange(
             Request request, RequestOptions options, int bytes, Duration connect, Duration timeout) {
+        if (client == null) {
+            return Result.failed(Kind.NOT_SENT, "offline, so nothing is sent to " + request.server());
+        }
         long began = System.nanoTime();
         // Completed exactly once: with the connection over which the request is sent, or empty at the time limit, after
         // which it is never sent.
@@ -355,6 +368,8 @@ public final class Http implements AutoCloseable {
 
     @Override
     public void close() {
-        client.close();
+        if (client != null) {
+            client.close();
+        }
     }
 }

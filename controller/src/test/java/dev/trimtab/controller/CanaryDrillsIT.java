@@ -113,7 +113,7 @@ class CanaryDrillsIT {
                 .formatted(server.address().getPort(), server.keyName()));
         vertx = ClientVertx.open();
         open.push(() -> vertx.close().await());
-        provider = new Adapters(() -> vertx, Map.of(), InstantSource.system(), (id, trouble) -> {})
+        provider = new Adapters(Optional.of(vertx), Map.of(), InstantSource.system(), (id, trouble) -> {})
                 .open(AdapterDefinition.of(
                         spec, Objects.requireNonNull(spec.providers().get(DNS))))
                 .orElseThrow();

@@ -17,19 +17,18 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.function.BiConsumer;
-import java.util.function.Supplier;
 
 /**
  * Creates the adapters for external DNS providers. The embedded DNS server is created by the controller itself.
  *
- * @param vertx called only when an adapter needs it
+ * @param vertx empty when only settings are checked: starting Vert.x would take longer than the check
  * @param variables environment of this process, in which vendors' own tools look for credentials
  * @param budgets call rate limits by credential, because services count calls per account and not per zone
  * @param alarm receives a sentence when a provider's credentials are unusable and older or fallback ones stay in use
  * @param clocks receives the time that servers show in their answers
  */
 public record Adapters(
-        Supplier<Vertx> vertx,
+        Optional<Vertx> vertx,
         Map<String, String> variables,
         InstantSource clock,
         ConcurrentMap<String, CallBudget> budgets,
@@ -39,7 +38,7 @@ public record Adapters(
     private static final int DEFAULT_CALLS_PER_SECOND = 100;
 
     public Adapters(
-            Supplier<Vertx> vertx,
+            Optional<Vertx> vertx,
             Map<String, String> variables,
             InstantSource clock,
             BiConsumer<ProviderId, String> alarm) {
@@ -47,7 +46,7 @@ public record Adapters(
     }
 
     public Adapters(
-            Supplier<Vertx> vertx,
+            Optional<Vertx> vertx,
             Map<String, String> variables,
             InstantSource clock,
             BiConsumer<ProviderId, String> alarm,
@@ -63,12 +62,12 @@ public record Adapters(
      * @throws IllegalArgumentException when a setting is invalid; the message names the setting
      */
     public Optional<DnsProvider> open(AdapterDefinition definition) {
-        return ProviderTypes.adapter(definition, () -> environment(definition.spec()));
+        return ProviderTypes.adapter(definition, environment(definition.spec()));
     }
 
     private AdapterEnvironment environment(ProviderSpec spec) {
         return new AdapterEnvironment(
-                vertx.get(),
+                vertx,
                 variables,
                 budget(account(spec), callsPerSecond(spec).orElse(DEFAULT_CALLS_PER_SECOND)),
                 clock,

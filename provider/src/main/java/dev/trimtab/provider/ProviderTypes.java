@@ -26,7 +26,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
-import java.util.function.Supplier;
 
 /** Each type of {@code providers}: what it supports, and how its adapter is created. */
 public final class ProviderTypes {
@@ -104,7 +103,7 @@ public final class ProviderTypes {
             Factory factory) {}
 
     private interface Factory {
-        Optional<DnsProvider> create(AdapterDefinition definition, Supplier<AdapterEnvironment> environment);
+        Optional<DnsProvider> create(AdapterDefinition definition, AdapterEnvironment environment);
     }
 
     private ProviderTypes() {}
@@ -136,8 +135,7 @@ public final class ProviderTypes {
         return new ServiceLimits(usual.calls().map(calls -> calls.configured(provider)), usual.zone());
     }
 
-    /** @param environment called only when an adapter needs it */
-    static Optional<DnsProvider> adapter(AdapterDefinition definition, Supplier<AdapterEnvironment> environment) {
+    static Optional<DnsProvider> adapter(AdapterDefinition definition, AdapterEnvironment environment) {
         return Optional.ofNullable(TYPES.get(definition.spec().type()))
                 .flatMap(type -> type.factory().create(definition, environment));
     }
@@ -150,6 +148,6 @@ public final class ProviderTypes {
 
     /** For an adapter that takes other credentials, too. It reports the kinds that it does not support. */
     private static Factory withKeys(BiFunction<AdapterDefinition, AdapterEnvironment, DnsProvider> adapter) {
-        return (definition, environment) -> Optional.of(adapter.apply(definition, environment.get()));
+        return (definition, environment) -> Optional.of(adapter.apply(definition, environment));
     }
 }

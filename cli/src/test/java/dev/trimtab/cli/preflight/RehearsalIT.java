@@ -39,6 +39,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -337,7 +338,7 @@ class RehearsalIT {
         };
         Vertx vertx = ClientVertx.open();
         opened((AutoCloseable) () -> vertx.close().await());
-        Adapters adapters = new Adapters(() -> vertx, variables, InstantSource.system(), (id, trouble) -> {
+        Adapters adapters = new Adapters(Optional.of(vertx), variables, InstantSource.system(), (id, trouble) -> {
             throw new AssertionError(id + ": " + trouble);
         });
         DnsProvider api = opened(adapters.open(AdapterDefinition.of(

@@ -70,7 +70,7 @@ public final class Providers implements Supplier<SortedMap<ProviderId, DnsProvid
         this.clock = clock;
         this.clocks = new OtherClocks(clock, new MonotonicTime());
         this.adapters = new Adapters(
-                () -> vertx,
+                Optional.of(vertx),
                 System.getenv(),
                 clock,
                 (id, trouble) ->

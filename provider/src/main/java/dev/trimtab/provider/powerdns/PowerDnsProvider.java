@@ -12,7 +12,6 @@ import dev.trimtab.core.records.Snapshot;
 import dev.trimtab.core.records.TestRecord;
 import dev.trimtab.core.records.WriteResult;
 import dev.trimtab.core.spec.ProviderSpec;
-import dev.trimtab.http.Http;
 import dev.trimtab.http.Proxies;
 import dev.trimtab.provider.adapter.AdapterDefinition;
 import dev.trimtab.provider.adapter.AdapterEnvironment;
@@ -59,11 +58,7 @@ public final class PowerDnsProvider extends ServiceAdapter {
      */
     public PowerDnsProvider(AdapterDefinition definition, AdapterEnvironment environment) {
         // The server is part of the own network, so it is reached without a proxy.
-        super(
-                definition.spec(),
-                CAPABILITIES,
-                LANES_USUAL,
-                Optional.of(new Http(environment.vertx(), Proxies.NONE, environment.clocks())));
+        super(definition.spec(), CAPABILITIES, LANES_USUAL, Optional.of(environment.http(Proxies.NONE)));
         ProviderSpec spec = definition.spec();
         String server = ProviderSettings.text(spec, "server");
         if (!server.matches("[A-Za-z0-9._-]+")) {

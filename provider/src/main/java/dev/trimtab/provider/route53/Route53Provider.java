@@ -40,7 +40,6 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -69,8 +68,6 @@ public final class Route53Provider extends ServiceAdapter {
 
     /** Suffix of a snapshot's version when the last change was lost and all records must be submitted again. */
     private static final String LOST = " stranded";
-
-    private static final Logger LOG = LoggerFactory.getLogger(Route53Provider.class);
 
     private final HostedZone zone;
     private final Route53SteeredRecords records;
@@ -111,7 +108,12 @@ public final class Route53Provider extends ServiceAdapter {
         return writer.read(name, context).map(found -> {
             boolean isLost = changes.isLost(name, context.left().dividedBy(2));
             if (isLost) {
-                LOG.warn("{}: the last change of {} did not reach the name servers; it is submitted again", id(), name);
+                // No static logger, because `trimtab validate` would have to start the logging.
+                LoggerFactory.getLogger(Route53Provider.class)
+                        .warn(
+                                "{}: the last change of {} did not reach the name servers; it is submitted again",
+                                id(),
+                                name);
             }
             return snapshot(name, found.value().relevant(), found.version() + (isLost ? LOST : ""))
                     .beside(found.value().beside());

@@ -9,6 +9,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 final class AdapterEnvironmentTest {
@@ -19,7 +20,7 @@ final class AdapterEnvironmentTest {
         List<String> alarms = new ArrayList<>();
         try {
             new AdapterEnvironment(
-                            vertx,
+                            Optional.of(vertx),
                             Map.of("HTTP_PROXY", "https://proxy:8443"),
                             new CallBudget(1),
                             InstantSource.system(),

@@ -62,7 +62,7 @@ final class GtmAdapters extends SampleSets {
                         edgeRc,
                         REGIONS),
                 new AdapterEnvironment(
-                        vertx,
+                        Optional.of(vertx),
                         Map.of(),
                         new CallBudget(Integer.parseInt(all.getOrDefault("callsPerSecond", "2000"))),
                         clock,

@@ -84,8 +84,8 @@ record AzureAdapters(Vertx vertx, FakeAzure service, InstantSource clock, Consum
         ProviderSpec spec = new ProviderSpec(
                 new ProviderId("az"), type, all.getOrDefault("zone", zone), Optional.of("principal"), all);
         AdapterDefinition definition = new AdapterDefinition(spec, credential, Optional.empty(), new TreeMap<>());
-        AdapterEnvironment environment =
-                new AdapterEnvironment(vertx, variables, new CallBudget(1_000), clock, alarm, new OtherClocks());
+        AdapterEnvironment environment = new AdapterEnvironment(
+                Optional.of(vertx), variables, new CallBudget(1_000), clock, alarm, new OtherClocks());
         return profiles
                 ? new TrafficManagerProvider(definition, environment)
                 : new AzureDnsProvider(definition, environment);

@@ -39,7 +39,7 @@ final class CloudflareAdapters extends SampleSets {
     /** Has an ample call budget: the adapters apply their own {@code callsPerSecond}. */
     static AdapterEnvironment environment(Vertx vertx, InstantSource clock) {
         return new AdapterEnvironment(
-                vertx, Map.of(), new CallBudget(CALLS_PER_SECOND), clock, alarm -> {}, new OtherClocks());
+                Optional.of(vertx), Map.of(), new CallBudget(CALLS_PER_SECOND), clock, alarm -> {}, new OtherClocks());
     }
 
     private static ProviderSpec spec(String type, URI service, String... settings) {

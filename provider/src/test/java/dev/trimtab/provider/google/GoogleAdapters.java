@@ -111,7 +111,7 @@ final class GoogleAdapters {
                         Optional.empty(),
                         new TreeMap<>()),
                 new AdapterEnvironment(
-                        vertx,
+                        Optional.of(vertx),
                         variables,
                         new CallBudget(Integer.parseInt(all.get("callsPerSecond"))),
                         clock,

@@ -58,7 +58,8 @@ final class Ns1Adapters extends SampleSets {
                         new ProviderSpec(new ProviderId("ns1"), "ns1", ZONE, Optional.of("key"), all),
                         keyFile,
                         regions),
-                new AdapterEnvironment(vertx, Map.of(), new CallBudget(10_000), clock, alarm -> {}, new OtherClocks()));
+                new AdapterEnvironment(
+                        Optional.of(vertx), Map.of(), new CallBudget(10_000), clock, alarm -> {}, new OtherClocks()));
     }
 
     static Path write(Path file, String text) {

@@ -292,7 +292,12 @@ class PowerDnsFaultsTest {
                                 new ProviderId("pdns"), "powerdns", "steer.example.", Optional.empty(), settings),
                         key),
                 new AdapterEnvironment(
-                        vertx, Map.of(), new CallBudget(1), InstantSource.system(), alarm -> {}, new OtherClocks()));
+                        Optional.of(vertx),
+                        Map.of(),
+                        new CallBudget(1),
+                        InstantSource.system(),
+                        alarm -> {},
+                        new OtherClocks()));
     }
 
     private static Change change() {

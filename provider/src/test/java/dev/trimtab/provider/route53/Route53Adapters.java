@@ -62,7 +62,7 @@ final class Route53Adapters extends SampleSets {
                         Optional.empty(),
                         REGIONS),
                 new AdapterEnvironment(
-                        vertx,
+                        Optional.of(vertx),
                         variables,
                         new CallBudget(Integer.parseInt(all.get("callsPerSecond"))),
                         clock,

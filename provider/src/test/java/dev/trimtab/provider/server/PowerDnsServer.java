@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * PowerDNS with its HTTP API, LUA records, client subnets, a GeoIP database and one zone. Its caches have the shortest
@@ -157,7 +158,12 @@ public final class PowerDnsServer implements AutoCloseable {
     /** For adapters that use this server. */
     public AdapterEnvironment environment() {
         return new AdapterEnvironment(
-                vertx, Map.of(), new CallBudget(1), InstantSource.system(), alarm -> {}, new OtherClocks());
+                Optional.of(vertx),
+                Map.of(),
+                new CallBudget(1),
+                InstantSource.system(),
+                alarm -> {},
+                new OtherClocks());
     }
 
     public long pid() {

@@ -1,7 +1,7 @@
 package dev.trimtab.provider.several;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.trimtab.config.ProviderSettings;
 import dev.trimtab.core.name.ProviderId;
@@ -22,7 +22,21 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ProviderTypesTest {
-    private static final String CREATED = "an adapter is being created";
+    private static final Map<String, String> REQUIRED_SETTINGS = Map.of(
+            "url",
+            "http://127.0.0.1",
+            "server",
+            "127.0.0.1",
+            "keyName",
+            "key.example.com",
+            "project",
+            "example",
+            "datacenters",
+            "edge-a=1",
+            "subscriptionId",
+            "00000000-0000-0000-0000-000000000000",
+            "resourceGroup",
+            "dns");
 
     @Test
     void every_type_of_the_configuration_has_an_entry() {
@@ -59,13 +73,20 @@ class ProviderTypesTest {
     @ValueSource(strings = {"powerdns", "rfc2136", "akamai-gtm", "cloudflare", "cloudflare-lb", "ns1"})
     void these_types_have_an_adapter_only_with_a_file_as_credential(String type) {
         assertThat(open(type, "aws")).isEmpty();
-        assertThatIllegalStateException().isThrownBy(() -> open(type, "file")).withMessage(CREATED);
+        assertThat(open(type, "file")).isPresent();
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"google", "route53", "azure-dns", "azure-traffic-manager"})
+    @ValueSource(strings = {"google", "route53"})
     void these_types_judge_other_credentials_in_their_adapter(String type) {
-        assertThatIllegalStateException().isThrownBy(() -> open(type, "aws")).withMessage(CREATED);
+        assertThat(open(type, "aws")).isPresent();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"azure-dns", "azure-traffic-manager"})
+    void azure_names_a_credential_that_it_does_not_support(String type) {
+        assertThat(open(type, "file")).isPresent();
+        assertThatThrownBy(() -> open(type, "aws")).hasMessageContaining("credential key has type aws");
     }
 
     @Test
@@ -77,17 +98,11 @@ class ProviderTypesTest {
         return ProviderTypes.limits(provider).calls().orElseThrow().perSecond();
     }
 
-    /** Fails with {@link #CREATED} just before an adapter would be created. */
+    /** Without Vert.x, as in {@code trimtab validate}. */
     private static Optional<DnsProvider> open(String type, String credentialType) {
-        Adapters adapters = new Adapters(
-                () -> {
-                    throw new IllegalStateException(CREATED);
-                },
-                Map.of(),
-                InstantSource.system(),
-                (provider, alarm) -> {});
+        Adapters adapters = new Adapters(Optional.empty(), Map.of(), InstantSource.system(), (provider, alarm) -> {});
         return adapters.open(new AdapterDefinition(
-                provider(type, Map.of()),
+                provider(type, REQUIRED_SETTINGS),
                 Optional.of(new CredentialSpec("key", credentialType, new TreeMap<>())),
                 Optional.empty(),
                 new TreeMap<>()));

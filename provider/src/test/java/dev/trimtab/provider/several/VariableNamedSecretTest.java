@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -58,7 +59,7 @@ class VariableNamedSecretTest {
     private ReadResult read(StandIn vendor, Map<String, String> variables) throws IOException {
         Spec spec = spec(vendor.provider().replace("credential: vendor, ", ""), vendor.zone());
         ProviderSpec provider = spec.providers().values().iterator().next();
-        Adapters adapters = new Adapters(() -> vertx, variables, InstantSource.system(), (id, trouble) -> {});
+        Adapters adapters = new Adapters(Optional.of(vertx), variables, InstantSource.system(), (id, trouble) -> {});
         try (DnsProvider adapter =
                 adapters.open(AdapterDefinition.of(spec, provider)).orElseThrow()) {
             return adapter.read(SteeredName.of("www." + vendor.zone()), Duration.ofSeconds(10));
