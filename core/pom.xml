@@ -12,6 +12,8 @@
   <name>Trimtab: core</name>
   <description>The decisions: pure Java, no I/O, no clock</description>
   <dependencies>
+    <!-- Fixes the stored and sent names of records. Only annotations: core calls no library. -->
+    <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-annotations</artifactId></dependency>
     <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit-junit5</artifactId><scope>test</scope></dependency>
     <!-- Disable a decision, and run its test without it (make mutants). -->
     <dependency><groupId>net.bytebuddy</groupId><artifactId>byte-buddy</artifactId><scope>test</scope></dependency>

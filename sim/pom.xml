@@ -20,6 +20,7 @@
     <!-- Reads YAML with lines and collects problems; a replay may take its policy from a configuration. -->
     <dependency><groupId>dev.trimtab</groupId><artifactId>trimtab-config</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
+    <dependency><groupId>com.fasterxml.jackson.datatype</groupId><artifactId>jackson-datatype-jdk8</artifactId></dependency>
   </dependencies>
   <build>
     <plugins>

@@ -83,15 +83,16 @@ public final class CoreRules {
         return slices().matching(root + ".(*)..").should().beFreeOfCycles();
     }
 
-    /** Core uses only itself, the JDK and JSpecify. */
+    /** Core uses only itself, the JDK, and the annotations of JSpecify and Jackson. */
     static ArchRule jdkOnly(String root) {
         return classes()
                 .that()
                 .resideInAPackage(root + "..")
                 .should()
                 .onlyDependOnClassesThat()
-                .resideInAnyPackage(root + "..", "java..", "org.jspecify.annotations..")
-                .because("core knows no library");
+                .resideInAnyPackage(
+                        root + "..", "java..", "org.jspecify.annotations..", "com.fasterxml.jackson.annotation")
+                .because("core calls no library");
     }
 
     public static ArchRule unworldly(String root) {

@@ -1,10 +1,10 @@
 package dev.trimtab.store;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.core.port.StoreException;
-import dev.trimtab.operations.audit.AuditEntry;
 import dev.trimtab.operations.audit.AuditLink;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -29,19 +29,16 @@ public final class Backup {
     /** Key of the first line, where versions before schema 9 ignore it. */
     static final String ENROLLED_KEYS = "enrolledKeys";
 
-    /** The stored names of an audit entry, also in the local journal. */
-    static final String AUDIT_ENTRY = "id at actor action subject sentence";
-
-    static final StoredJson JSON = new StoredJson()
-            .timesAsMillis()
-            .names(SqlReplacedRecords.Row.class, "name provider at actor raw seal")
-            .names(Configurations.Revision.class, "revision at actor reason text")
-            .names(DecisionRow.class, "controller at position name type sentence facts")
-            .names(AuditLink.class, "controller sequence previous entry heads hash")
-            .names(AuditEntry.class, AUDIT_ENTRY);
+    static final StoredJson JSON = new StoredJson().timesAsMillis();
 
     record DecisionRow(
-            String controller, long at, long position, String name, String type, String sentence, JsonNode facts) {}
+            @JsonProperty("controller") String controller,
+            @JsonProperty("at") long at,
+            @JsonProperty("position") long position,
+            @JsonProperty("name") String name,
+            @JsonProperty("type") String type,
+            @JsonProperty("sentence") String sentence,
+            @JsonProperty("facts") JsonNode facts) {}
 
     private Backup() {}
 

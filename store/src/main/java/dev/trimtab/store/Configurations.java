@@ -1,5 +1,6 @@
 package dev.trimtab.store;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.trimtab.core.port.StoreException;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -47,7 +48,12 @@ public final class Configurations {
      *
      * @param number counts up from 1 without gaps
      */
-    public record Revision(long number, Instant at, String actor, String reason, String text) {}
+    public record Revision(
+            @JsonProperty("revision") long number,
+            @JsonProperty("at") Instant at,
+            @JsonProperty("actor") String actor,
+            @JsonProperty("reason") String reason,
+            @JsonProperty("text") String text) {}
 
     /**
      * A revision whose text no longer matches its checksum.

@@ -7,57 +7,20 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.core.name.SteeredName;
 import dev.trimtab.core.spec.FailureClass;
-import dev.trimtab.core.verify.Convergence;
 import dev.trimtab.operations.drill.Drill;
-import dev.trimtab.operations.drill.DrillApproval;
-import dev.trimtab.operations.drill.DrillFinding;
-import dev.trimtab.operations.drill.DrillLimits;
 import dev.trimtab.operations.drill.DrillMeasurements;
 import dev.trimtab.operations.drill.DrillOutcome;
 import dev.trimtab.operations.drill.DrillRun;
-import dev.trimtab.operations.drill.Exposure;
 import java.time.LocalDate;
 
 /** A drill run as JSON. */
 final class DrillJson {
     private static final StoredJson JSON = new StoredJson()
-            .names(
-                    DrillRun.class,
-                    "id revision drill limits actor reason requestedAt stage since renewedAt before during ending"
-                            + " measured timeline approval pause findings")
-            .names(DrillFinding.class, "id text task closed")
-            .names(DrillFinding.Task.class, "owner due actor at")
-            .names(DrillFinding.Closed.class, "actor at note")
             // The runs in memory can repeat thousands of names.
             .text(SteeredName.class, text -> SteeredName.of(text.intern()))
             .text(LocalDate.class, LocalDate::parse)
-            .names(DrillRun.Entry.class, "at sentence")
-            .names(DrillRun.Pause.class, "since until")
-            .names(DrillApproval.class, "required until given")
-            .names(DrillApproval.Given.class, "actor at")
-            .names(DrillLimits.class, "applied followed restored detected decided guardrails")
-            .names(DrillLimits.Guardrails.class, "errorRatioBp latency originRps")
-            .names(
-                    DrillMeasurements.class,
-                    "applied followed restored detected decided accepted curve lateBp leftBp movedBp originPeakRps"
-                            + " relapsed samples")
             .annotate(DrillMeasurements.class, WithoutEmpty.class)
-            .names(DrillMeasurements.Sample.class, "at shareBp requestsBp originRps")
-            .names(Convergence.Point.class, "after following asked")
-            .names(DrillOutcome.class, "by because")
             .annotate(Drill.class, Kinds.class)
-            .names(Drill.LiveDrain.class, "name cdn regions ramp hold max")
-            .names(Drill.FullFailover.class, "names cdn regions ramp hold max")
-            .names(Drill.StandbyWarm.class, "name cdn regions shareBp ramp hold max")
-            .names(Drill.OriginOnly.class, "name cdn regions shareBp ramp hold max")
-            .names(Drill.Shadow.class, "name cdn regions fault lasts")
-            .names(Drill.Tabletop.class, "name cdn regions incident")
-            .names(Drill.CanaryRecord.class, "name cdn regions")
-            .names(Drill.Access.class, "name cdn regions person within")
-            .names(
-                    Drill.RealFailover.class,
-                    "names namesInAll cdn regions exposures approvedBy interventions configuration")
-            .names(Exposure.class, "cdn gaps beforeBp peakBp from until")
             // Users return: that is how every drill ends.
             .constant(DrillRun.Stage.class, DrillRun.Stage.RESTORING)
             .constant(DrillOutcome.By.class, DrillOutcome.By.ABORTED)

@@ -1,5 +1,6 @@
 package dev.trimtab.store;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import dev.trimtab.core.event.PrintableText;
@@ -25,7 +26,7 @@ public final class EnrolledKeys {
     private static final Logger LOG = LoggerFactory.getLogger(EnrolledKeys.class);
     private static final Comparator<Row> ORDER =
             Comparator.comparingLong(Row::at).thenComparing(Row::vantage);
-    private static final StoredJson JSON = new StoredJson().names(Row.class, "vantage at actor key seal");
+    private static final StoredJson JSON = new StoredJson();
 
     private final Availability availability;
     private final String where;
@@ -35,7 +36,12 @@ public final class EnrolledKeys {
     private List<Row> copied = List.of();
 
     /** A row as it is stored, whose text may be damaged. */
-    record Row(String vantage, long at, String actor, String key, String seal) {
+    record Row(
+            @JsonProperty("vantage") String vantage,
+            @JsonProperty("at") long at,
+            @JsonProperty("actor") String actor,
+            @JsonProperty("key") String key,
+            @JsonProperty("seal") String seal) {
         static Row of(String vantage, long at, String actor, String key) {
             return new Row(vantage, at, actor, key, RowChecksum.of(vantage, Long.toString(at), key));
         }

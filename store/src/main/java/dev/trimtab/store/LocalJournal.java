@@ -31,7 +31,7 @@ final class LocalJournal {
     /** Far more than operators enter by hand during an outage. */
     static final int LINES_MAX = 1_000;
 
-    private static final StoredJson JSON = new StoredJson().names(AuditEntry.class, Backup.AUDIT_ENTRY);
+    private static final StoredJson JSON = new StoredJson();
 
     private final Path file;
     private final List<Line> lines = new ArrayList<>();

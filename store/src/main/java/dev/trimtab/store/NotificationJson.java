@@ -1,6 +1,7 @@
 package dev.trimtab.store;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -31,11 +32,6 @@ final class NotificationJson {
     private static final String NEWER_ALERTS = "newer";
 
     private static final StoredJson JSON = new StoredJson()
-            .names(Stored.class, "posted waiting waitingFor")
-            .names(AlertState.Entry.class, "situation seenAt told smallerSince")
-            .names(NotificationQueue.Waiting.class, "notice attempts notBefore")
-            .names(Notification.class, "phase sequence at situation")
-            .names(Alert.class, "kind subject since names sentence users")
             .annotate(AlertState.Entry.class, Order.class)
             .annotate(NotificationQueue.Waiting.class, Order.class);
 
@@ -44,10 +40,10 @@ final class NotificationJson {
 
     /** @param waitingFor the queues of all routes but the first */
     private record Stored(
-            List<AlertState.Entry> posted,
-            List<NotificationQueue.Waiting> waiting,
+            @JsonProperty("posted") List<AlertState.Entry> posted,
+            @JsonProperty("waiting") List<NotificationQueue.Waiting> waiting,
 
-            @JsonInclude(JsonInclude.Include.NON_EMPTY)
+            @JsonProperty("waitingFor") @JsonInclude(JsonInclude.Include.NON_EMPTY)
             SortedMap<String, List<NotificationQueue.Waiting>> waitingFor) {}
 
     private NotificationJson() {}

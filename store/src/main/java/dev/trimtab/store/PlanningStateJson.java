@@ -1,5 +1,6 @@
 package dev.trimtab.store;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.core.name.ProviderId;
@@ -32,18 +33,6 @@ final class PlanningStateJson {
 
     private static final StoredJson JSON = new StoredJson()
             .strict()
-            .names(Stored.class, "publication places changes drift")
-            .names(Published.class, "generation move at regions lastAutomatic")
-            .names(Region.class, "sharesBp reasons")
-            .names(DriftDecision.class, "course at")
-            .names(TargetStates.Key.class, "region cdn")
-            .names(TargetState.Relapses.class, "relapses relapsesAt backAt")
-            .names(Cache.class, "cacheFilled cacheAt")
-            .names(Slowness.class, "slowMillis slowFactor slowSince")
-            .names(TargetState.Returning.class, "capBp steppedAt since")
-            .names(TargetState.Eased.class, "capBp steppedAt holdDown cleanSince")
-            .names(Failed.class, "since holdDown cleanSince fault")
-            .names(Fault.class, "outSince since")
             .text(Generation.class, Generation::of)
             // The least urgent reason: a write of this plan has no priority and overrides nothing.
             .constant(Move.class, Move.REBALANCE)
@@ -51,19 +40,21 @@ final class PlanningStateJson {
             .constant(DriftDecision.Course.class, DriftDecision.Course.LEAVE_REPEATED);
 
     private record Stored(
-            Optional<Published> publication,
-            List<ObjectNode> places,
-            List<Instant> changes,
-            SortedMap<ProviderId, DriftDecision> drift) {}
+            @JsonProperty("publication") Optional<Published> publication,
+            @JsonProperty("places") List<ObjectNode> places,
+            @JsonProperty("changes") List<Instant> changes,
+            @JsonProperty("drift") SortedMap<ProviderId, DriftDecision> drift) {}
 
-    private record Region(Shares shares, List<String> reasons) {}
+    private record Region(
+            @JsonProperty("sharesBp") Shares shares,
+            @JsonProperty("reasons") List<String> reasons) {}
 
     private record Published(
-            Generation generation,
-            Move move,
-            Instant at,
-            SortedMap<RegionId, Region> regions,
-            Optional<Generation> lastAutomatic) {
+            @JsonProperty("generation") Generation generation,
+            @JsonProperty("move") Move move,
+            @JsonProperty("at") Instant at,
+            @JsonProperty("regions") SortedMap<RegionId, Region> regions,
+            @JsonProperty("lastAutomatic") Optional<Generation> lastAutomatic) {
         static Published of(Publication publication) {
             Plan plan = publication.plan();
             TreeMap<RegionId, Region> regions = new TreeMap<>();
@@ -90,10 +81,16 @@ final class PlanningStateJson {
     }
 
     /** @param outSince names the failover, because an earlier version keeps the fault when the CDN returns and fails again */
-    private record Fault(Instant outSince, Optional<Instant> since) {}
+    private record Fault(
+            @JsonProperty("outSince") Instant outSince,
+            @JsonProperty("since") Optional<Instant> since) {}
 
     /** @param fault only where the other fields do not imply it */
-    private record Failed(Instant since, Duration holdDown, Optional<Instant> cleanSince, Optional<Fault> fault) {
+    private record Failed(
+            @JsonProperty("since") Instant since,
+            @JsonProperty("holdDown") Duration holdDown,
+            @JsonProperty("cleanSince") Optional<Instant> cleanSince,
+            @JsonProperty("fault") Optional<Fault> fault) {
         static Failed of(TargetState.Out out) {
             boolean implied = out.equals(new TargetState.Out(out.since(), out.holdDown(), out.cleanSince()));
             Optional<Fault> fault =

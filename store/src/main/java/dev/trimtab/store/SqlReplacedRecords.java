@@ -1,5 +1,6 @@
 package dev.trimtab.store;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.trimtab.core.event.PrintableText;
 import dev.trimtab.core.name.ProviderId;
 import dev.trimtab.core.name.SteeredName;
@@ -44,7 +45,13 @@ final class SqlReplacedRecords implements ReplacedRecordStore {
     }
 
     /** A row as it is stored. Damaged text may be no valid name, so it is parsed only when the checksum matches. */
-    record Row(String name, String provider, long at, String actor, String body, String seal) {
+    record Row(
+            @JsonProperty("name") String name,
+            @JsonProperty("provider") String provider,
+            @JsonProperty("at") long at,
+            @JsonProperty("actor") String actor,
+            @JsonProperty("raw") String body,
+            @JsonProperty("seal") String seal) {
         static Row of(ReplacedRecords one) {
             String name = one.name().value();
             String provider = one.provider().value();

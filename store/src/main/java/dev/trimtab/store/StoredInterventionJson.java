@@ -21,11 +21,7 @@ final class StoredInterventionJson {
     private static final Instant NO_END = Instant.parse("9999-12-31T23:59:59Z");
 
     private static final StoredJson JSON = new StoredJson()
-            .names(Claim.class, "actor reason since until overridesRules ended")
             .annotate(Intervention.class, Kinds.class)
-            .names(Intervention.Drain.class, "id cdn names regions lastResort claim")
-            .names(Intervention.Pin.class, "id name region sharesBp claim")
-            .names(Intervention.Freeze.class, "id name scope claim")
             .text(
                     Scope.class,
                     scope -> UnknownContent.known(Scope.class, scope)

@@ -2,6 +2,7 @@ package dev.trimtab.store;
 
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.JsonValue;
 import com.fasterxml.jackson.annotation.Nulls;
@@ -17,13 +18,9 @@ import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.JsonSerializer;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.PropertyName;
 import com.fasterxml.jackson.databind.SerializationConfig;
 import com.fasterxml.jackson.databind.SerializerProvider;
 import com.fasterxml.jackson.databind.exc.InvalidTypeIdException;
-import com.fasterxml.jackson.databind.introspect.Annotated;
-import com.fasterxml.jackson.databind.introspect.AnnotatedParameter;
-import com.fasterxml.jackson.databind.introspect.JacksonAnnotationIntrospector;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -38,9 +35,7 @@ import dev.trimtab.core.name.SteeredName;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -50,14 +45,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Maps records to stored JSON and back. Names and times are texts. An empty {@code Optional} and {@code false} are left out.
- * Unknown fields are ignored, and missing lists and texts are empty. A record is written only after its components were
- * named: {@code core} and {@code operations} have no library, so their records cannot have annotations.
+ * Unknown fields are ignored, and missing lists and texts are empty. A record is written only if each component
+ * has a {@link JsonProperty}, so renaming one changes no stored byte.
  */
 final class StoredJson {
-    private final Map<Class<?>, List<String>> names = new HashMap<>();
-
     private final ObjectMapper json = JsonMapper.builder()
-            .annotationIntrospector(new StoredNames())
             .addModule(new Jdk8Module())
             .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
             .enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES)
@@ -81,20 +73,6 @@ final class StoredJson {
         text(RegionId.class, RegionId::new);
         text(Instant.class, Instant::parse);
         text(Duration.class, Duration::parse);
-    }
-
-    /**
-     * Fixes under which names the components of a record are stored. So renaming a component changes no stored byte.
-     *
-     * @param stored the names, separated by spaces, in the order of the components
-     */
-    StoredJson names(Class<? extends Record> type, String stored) {
-        List<String> all = List.of(stored.split(" "));
-        if (all.size() != type.getRecordComponents().length) {
-            throw new IllegalArgumentException(type + " has other components than " + stored);
-        }
-        names.put(type, all);
-        return this;
     }
 
     /** Refuses a name, time or constant that is missing or not a text, and a null in a list or map. */
@@ -192,27 +170,17 @@ final class StoredJson {
         return ordered.setAll((ObjectNode) node);
     }
 
-    private final class StoredNames extends JacksonAnnotationIntrospector {
-        @Override
-        public @Nullable PropertyName findNameForDeserialization(Annotated annotated) {
-            if (annotated instanceof AnnotatedParameter parameter) {
-                List<String> stored = names.getOrDefault(parameter.getDeclaringClass(), List.of());
-                // Other constructors of a record have fewer parameters.
-                if (stored.size() == parameter.getOwner().getParameterCount()) {
-                    return PropertyName.construct(stored.get(parameter.getIndex()));
-                }
-            }
-            return super.findNameForDeserialization(annotated);
-        }
-    }
-
     /** Jackson would take the names in the code, and renaming one would change what is stored. */
-    private final class OnlyNamed extends BeanSerializerModifier {
+    private static final class OnlyNamed extends BeanSerializerModifier {
         @Override
         public List<BeanPropertyWriter> changeProperties(
                 SerializationConfig config, BeanDescription type, List<BeanPropertyWriter> fields) {
-            if (!names.containsKey(type.getBeanClass())) {
-                throw new IllegalStateException(type.getBeanClass() + " needs its stored names: StoredJson.names");
+            for (BeanPropertyWriter field : fields) {
+                JsonProperty stored = field.getAnnotation(JsonProperty.class);
+                if (stored == null || stored.value().isEmpty()) {
+                    throw new IllegalStateException(
+                            type.getBeanClass() + " needs a @JsonProperty with the stored name of " + field.getName());
+                }
             }
             return fields;
         }

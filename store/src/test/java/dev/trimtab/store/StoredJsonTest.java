@@ -1,24 +1,30 @@
 package dev.trimtab.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class StoredJsonTest {
-    private record Step(String actor, boolean ended) {}
+    private record Step(
+            @JsonProperty("by") String actor,
+            @JsonProperty("done") boolean ended) {}
 
-    private record Renamed(String getPerson, boolean isOver) {}
+    private record Renamed(
+            @JsonProperty("by") String getPerson,
+            @JsonProperty("done") boolean isOver) {}
 
-    private record Course(List<Step> steps) {}
+    private record Extended(@JsonProperty("by") String actor, String reason) {}
+
+    private record Implicit(@JsonProperty String reason) {}
+
+    private final StoredJson json = new StoredJson();
 
     @Test
     void renaming_a_component_changes_no_byte() {
-        StoredJson json = new StoredJson().names(Step.class, "by done").names(Renamed.class, "by done");
-
         JsonNode stored = json.write(new Step("anna", true));
 
         assertThat(stored).hasToString("{\"by\":\"anna\",\"done\":true}");
@@ -27,17 +33,10 @@ class StoredJsonTest {
     }
 
     @Test
-    void a_record_without_stored_names_is_not_written() {
-        StoredJson json = new StoredJson().names(Course.class, "steps");
-
-        assertThatThrownBy(() -> json.write(new Course(List.of(new Step("anna", true)))))
-                .hasMessageContaining("Step needs its stored names");
-    }
-
-    @Test
     void a_new_component_needs_a_stored_name() {
-        assertThatIllegalArgumentException()
-                .isThrownBy(() -> new StoredJson().names(Step.class, "by"))
-                .withMessageEndingWith("Step has other components than by");
+        for (Record unnamed : List.of(new Extended("anna", "drill"), new Implicit("drill"))) {
+            assertThatThrownBy(() -> json.write(unnamed))
+                    .hasMessageContaining("needs a @JsonProperty with the stored name of reason");
+        }
     }
 }

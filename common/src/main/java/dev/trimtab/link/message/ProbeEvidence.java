@@ -1,5 +1,6 @@
 package dev.trimtab.link.message;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.trimtab.core.observe.ProbeResult;
 import java.time.Instant;
 import java.util.Collections;
@@ -51,13 +52,13 @@ public record ProbeEvidence(
      * @param sha256 fingerprint in hex
      */
     public record ShownCertificate(
-            String subject,
-            String issuer,
-            Instant notBefore,
-            Instant notAfter,
-            List<String> names,
-            int nameCount,
-            String sha256) {
+            @JsonProperty("subject") String subject,
+            @JsonProperty("issuer") String issuer,
+            @JsonProperty("notBefore") Instant notBefore,
+            @JsonProperty("notAfter") Instant notAfter,
+            @JsonProperty("names") List<String> names,
+            @JsonProperty("nameCount") int nameCount,
+            @JsonProperty("sha256") String sha256) {
         public ShownCertificate {
             subject = cut(subject);
             issuer = cut(issuer);

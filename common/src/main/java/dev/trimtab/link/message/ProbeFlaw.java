@@ -1,5 +1,6 @@
 package dev.trimtab.link.message;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.trimtab.core.name.ProbeId;
 import dev.trimtab.core.spec.Assertion;
 import dev.trimtab.core.spec.NameSpec;
@@ -18,7 +19,9 @@ import java.util.Set;
  *
  * @param sentence the problem and what to change
  */
-public record ProbeFlaw(ProbeId probe, String sentence) {
+public record ProbeFlaw(
+        @JsonProperty("probe") ProbeId probe,
+        @JsonProperty("sentence") String sentence) {
     /** Content codings that agents can decode. A server may use any coding that the request accepts. */
     private static final Set<String> SUPPORTED_CODINGS = Set.of("gzip", "x-gzip", "deflate", "br", "zstd", "identity");
 

@@ -1,43 +1,29 @@
 package dev.trimtab.controller.http;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
 import dev.trimtab.controller.journal.EventJournal;
-import dev.trimtab.controller.notify.NotificationTest;
-import dev.trimtab.controller.signin.SignInLinks;
-import dev.trimtab.controller.signin.SingleSignOn;
 import dev.trimtab.core.health.HealthState;
-import dev.trimtab.core.health.VantageMute;
 import dev.trimtab.core.health.Verdict;
 import dev.trimtab.core.health.Vote;
 import dev.trimtab.core.intervention.Intervention;
 import dev.trimtab.core.observe.Outcome;
-import dev.trimtab.core.observe.PhaseDurations;
 import dev.trimtab.core.observe.Reading;
 import dev.trimtab.core.plan.Plan;
 import dev.trimtab.core.plan.ShareDivision;
 import dev.trimtab.core.plan.TargetState;
 import dev.trimtab.core.records.Publication;
 import dev.trimtab.core.safety.Decision;
-import dev.trimtab.core.safety.RuleResult;
 import dev.trimtab.core.spec.AddressFamily;
-import dev.trimtab.core.spec.QuorumSpec;
 import dev.trimtab.core.sync.SyncStatus;
-import dev.trimtab.core.sync.TestWriteHistory;
 import dev.trimtab.core.verify.Convergence;
 import dev.trimtab.core.verify.Verification;
 import dev.trimtab.link.message.ProbeEvidence;
-import dev.trimtab.link.message.ProbeFlaw;
 import dev.trimtab.operations.drill.Drill;
-import dev.trimtab.operations.drill.DrillApproval;
 import dev.trimtab.operations.drill.DrillFinding;
 import dev.trimtab.operations.drill.DrillFindings;
 import dev.trimtab.operations.drill.DrillMeasurements;
-import dev.trimtab.operations.drill.DrillOutcome;
 import dev.trimtab.operations.drill.DrillResults;
 import dev.trimtab.operations.drill.DrillRun;
-import dev.trimtab.operations.drill.Exposure;
-import dev.trimtab.operations.port.ReplacedRecordStore.ReplacedRecords;
 import dev.trimtab.operations.schedule.DrillCoverage;
 import dev.trimtab.operations.status.ActiveProblem;
 import dev.trimtab.operations.status.BlockedFailover;
@@ -47,7 +33,6 @@ import dev.trimtab.operations.status.Remedy;
 import dev.trimtab.operations.status.UnreadyTarget;
 import dev.trimtab.sim.render.JsonOutput;
 import dev.trimtab.store.Configurations;
-import dev.trimtab.store.StoreState;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
@@ -78,7 +63,10 @@ final class ApiJson {
     private static final int UNREADY_NAMES_MAX = 20;
     private static final int DRILL_NAMES_MAX = 1_000;
 
-    /** If you rename a component of one of these records, every test of the API fails until you name it here. */
+    /**
+     * Only records that have another shape in the API stand here; others need only {@code @JsonProperty}. If you rename a
+     * component of one of these, every test of the API fails until you name it here.
+     */
     private static final ObjectMapper MAPPER = new JsonOutput()
             .as(Verdict.State.class, Enum::name)
             .as(HealthState.class, Enum::name)
@@ -129,7 +117,6 @@ final class ApiJson {
                             + " namesInAll=affected.names.size cdns=affected.cdns regions=affected.regions"
                             + " shareBp=affected.shareBp errorsBp=affected.errorsBp since what action waitsFor help"
                             + " command=remedy.command request=remedy.request runbook=runbookPath sentence")
-            .fields(ApiProblem.Fault.class, "pointer detail")
             .fields(
                     BlockedFailover.class,
                     "blocker=blocker.kind.word id=blocker.id why=blocker.why lift=blocker.lift.text"
@@ -138,7 +125,6 @@ final class ApiJson {
                     CdnTraffic.class,
                     "cdn requestsPerSecond=readings.requests.ifKnown shareBp"
                             + " errorRatio=readings.errorRatio.ifKnown hitRatio=readings.hitRatio.ifKnown sentence")
-            .fields(ConfigEdits.Waiting.class, "digest since removes=losses")
             .fields(Configurations.Revision.class, "id=number.toString at actor reason")
             .fields(Convergence.class, "generation since sentence points")
             .fields(Convergence.Point.class, "afterMs=after following asked")
@@ -154,8 +140,6 @@ final class ApiJson {
             .fields(Drill.Shadow.class, DRILL + " fault lastsSeconds=lasts.inSeconds")
             .fields(Drill.StandbyWarm.class, DRILL + LIVE)
             .fields(Drill.Tabletop.class, DRILL + " incident")
-            .fields(DrillApproval.class, "required until given")
-            .fields(DrillApproval.Given.class, "actor at")
             .fields(
                     DrillCoverage.Cell.class,
                     "kind lastPassedAt?=passed.requestedAt run?=passed.id nextAt?=next overdue")
@@ -166,46 +150,27 @@ final class ApiJson {
             .fields(
                     DrillMeasurements.Objective.class,
                     "what limitSeconds=limit.inSeconds result seconds?=measured.inSeconds")
-            .fields(DrillMeasurements.Sample.class, "at shareBp requestsBp? originRps?")
-            .fields(DrillOutcome.class, "by because")
-            .fields(DrillResults.Figure.class, "what value")
             .fields(
                     DrillRun.class,
                     "id drill actor reason requestedAt stage since verdict? ending?=outcome objectives"
                             + " figures curve=measured.curve samples=measured.samples approval?=approvalWithPlan"
                             + " pausedUntil?=pause.until before during timeline findings=allFindings")
-            .fields(DrillRun.Entry.class, "at sentence")
             .fields(
                     EventJournal.Entry.class,
                     "id=id.toString type=event.type.word severity=event.type.severity at=event.at name=event.name"
                             + " sentence=event.sentence facts=event.facts")
-            .fields(Exposure.class, "cdn gaps beforeBp peakBp from until?")
             .fields(Intervention.Drain.class, "id kind:drain cdn names* regions* lastResort" + CLAIM)
             .fields(Intervention.Freeze.class, "id kind:freeze name* scope" + CLAIM)
             .fields(Intervention.Pin.class, "id kind:pin name region* shares" + CLAIM)
-            .fields(NotificationTest.Reply.class, "service accepted answer")
-            .fields(PhaseDurations.class, "dnsMicros connectMicros tlsMicros firstByteMicros totalMicros")
             .fields(
                     ProbeEvidence.class,
                     "at cdn=result.check.target.cdn host=result.check.host probe=result.check.probe"
                             + " family=result.check.family.ipVersion turn=result.turn outcome=result.outcome.word"
                             + " class=result.outcome.failure detail=result.detail before address protocol"
                             + " phases=result.phases headers certificates=chain notes body")
-            .fields(ProbeEvidence.ShownCertificate.class, "subject issuer notBefore notAfter names nameCount sha256")
-            .fields(ProbeFlaw.class, "probe sentence")
             .fields(PublicStatus.class, "asOf=at state incidents services moreServices=more")
             .fields(PublicStatus.Incident.class, "state since sentence hosts hostsInAll=inAll")
-            .fields(PublicStatus.Service.class, "host state since")
             .fields(Publication.class, "generation move at plan")
-            .fields(QuorumSpec.class, "networks reporting")
-            .fields(RecordAdoption.Foreign.class, "provider held becomes")
-            .fields(RecordEdits.Edit.class, "name provider records then")
-            .fields(ReplacedRecords.class, "provider at actor records=raw")
-            .fields(RuleResult.class, "rule outcome numbers=reason lifts")
-            .fields(SignInLinks.Link.class, "link=secret until")
-            .fields(SingleSignOn.Provider.class, "provider=host reachable sentence")
-            .fields(SingleSignOn.Redirect.class, "url pending")
-            .fields(StoreState.class, "kind reachable=up since sentence")
             .fields(
                     SyncStatus.class,
                     "provider state=state.word generation acceptedAt=lastAccepted held=held.shares"
@@ -215,18 +180,15 @@ final class ApiJson {
             .fields(TargetState.In.class, "state:in")
             .fields(TargetState.Out.class, "state:out since holdDownMs=holdDown cleanSince returnsAt")
             .fields(TargetState.Returning.class, "state:returning capBp steppedAt")
-            .fields(TestWriteHistory.Trial.class, "at accepted answer")
             .fields(TimelineItem.class, "id=position.toString at=position.at kind type severity name? actor? sentence")
             .fields(UnreadyTarget.class, "cdn kind names=listedNames namesInAll=names.size sentence")
-            .fields(VantageMute.class, "why since reason")
             .fields(Verdict.class, "cdn=target.cdn state since cause reporting agreeing reason attribution votes")
             .fields(Verification.Converged.class, "state:converged detail=sentence")
             .fields(Verification.Diverged.class, "state:diverged detail=what")
             .fields(Verification.Spreading.class, "state:spreading detail=what")
             .fields(Verification.Unseen.class, "state:unseen detail=why")
             .fields(Vote.class, "vantage network family state since cause reason")
-            .mapper()
-            .registerModule(new Jdk8Module());
+            .mapper();
 
     private final JsonObject json = new JsonObject();
 

@@ -1,5 +1,6 @@
 package dev.trimtab.controller.http;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.vertx.core.http.HttpServerResponse;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
@@ -47,7 +48,9 @@ final class ApiProblem extends RuntimeException {
     }
 
     /** An error in the body, with a JSON pointer (RFC 6901) to its position. */
-    record Fault(String pointer, String detail) {}
+    record Fault(
+            @JsonProperty("pointer") String pointer,
+            @JsonProperty("detail") String detail) {}
 
     static final String TYPE_PREFIX = "https://trimtab.dev/problems/";
 

@@ -1,5 +1,6 @@
 package dev.trimtab.controller.http;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -25,7 +26,10 @@ public interface ConfigEdits {
      * @param digest SHA-256 of its text, in hex
      * @param losses what it removes
      */
-    record Waiting(String digest, Instant since, List<String> losses) {
+    record Waiting(
+            @JsonProperty("digest") String digest,
+            @JsonProperty("since") Instant since,
+            @JsonProperty("removes") List<String> losses) {
         public Waiting {
             losses = List.copyOf(losses);
         }

@@ -1,5 +1,6 @@
 package dev.trimtab.controller.http;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.trimtab.core.name.ProviderId;
 import dev.trimtab.core.name.SteeredName;
 import dev.trimtab.core.plan.Plan;
@@ -17,7 +18,10 @@ public interface RecordAdoption {
      * @param held the records as the provider returns them
      * @param becomes the shares that replace them
      */
-    record Foreign(ProviderId provider, String held, String becomes) {}
+    record Foreign(
+            @JsonProperty("provider") ProviderId provider,
+            @JsonProperty("held") String held,
+            @JsonProperty("becomes") String becomes) {}
 
     /** The result of an adoption. */
     sealed interface Result {

@@ -1,5 +1,6 @@
 package dev.trimtab.controller.http;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.trimtab.core.name.ProviderId;
 import dev.trimtab.core.name.SteeredName;
 import java.util.List;
@@ -15,5 +16,9 @@ public interface RecordEdits {
      * @param records the present records; empty when there are none, or when they are unknown
      * @param then what Trimtab does with them when it manages the name
      */
-    record Edit(SteeredName name, ProviderId provider, String records, String then) {}
+    record Edit(
+            @JsonProperty("name") SteeredName name,
+            @JsonProperty("provider") ProviderId provider,
+            @JsonProperty("records") String records,
+            @JsonProperty("then") String then) {}
 }

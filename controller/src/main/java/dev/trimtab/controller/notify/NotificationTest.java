@@ -1,5 +1,6 @@
 package dev.trimtab.controller.notify;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
 
 /** Sends a test notification, so that an operator learns before an outage whether it arrives. */
@@ -11,5 +12,8 @@ public interface NotificationTest {
     List<Reply> test(String actor);
 
     /** @param answer what the service said, or why it got nothing; without secrets */
-    record Reply(String service, boolean accepted, String answer) {}
+    record Reply(
+            @JsonProperty("service") String service,
+            @JsonProperty("accepted") boolean accepted,
+            @JsonProperty("answer") String answer) {}
 }

@@ -58,7 +58,6 @@ import java.util.TreeMap;
 public final class RecordingLines {
     private static final ObjectMapper JSON = new JsonOutput()
             .fields(VantageSpec.class, "vantage=id network=network.asn region")
-            .fields(VantageMute.class, "why since reason")
             .as(
                     CheckId.class,
                     check -> List.of(

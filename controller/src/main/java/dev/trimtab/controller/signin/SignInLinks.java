@@ -18,7 +18,9 @@ public final class SignInLinks {
     public record ApiToken(String name, Instant until) {}
 
     /** A secret that signs in once. */
-    public record Link(String secret, Instant until) {}
+    public record Link(
+            @JsonProperty("link") String secret,
+            @JsonProperty("until") Instant until) {}
 
     private record LinkContent(
             @JsonProperty("id") String id,

@@ -1,5 +1,6 @@
 package dev.trimtab.controller.signin;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.trimtab.controller.cluster.ClusterMac;
 import dev.trimtab.controller.signin.IdentityProvider.Pending;
 import dev.trimtab.controller.signin.Session.Via;
@@ -31,10 +32,15 @@ public final class SingleSignOn {
     private static final String OTHER_WAYS = ". Sign in with a link from trimtab console, or with an emergency account";
 
     /** The beginning of a single sign-on: the browser keeps {@code pending}, and goes to {@code url}. */
-    public record Redirect(String url, String pending) {}
+    public record Redirect(
+            @JsonProperty("url") String url,
+            @JsonProperty("pending") String pending) {}
 
     /** What is known about the identity provider. */
-    public record Provider(String host, boolean reachable, String sentence) {}
+    public record Provider(
+            @JsonProperty("provider") String host,
+            @JsonProperty("reachable") boolean reachable,
+            @JsonProperty("sentence") String sentence) {}
 
     private final Duration sessionLife;
     private final Seal<Pending> pendings;

@@ -1,9 +1,13 @@
 package dev.trimtab.core.health;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import java.time.Instant;
 
 /** Why a vantage counts in no quorum at the moment. */
-public record VantageMute(Why why, Instant since, String reason) {
+public record VantageMute(
+        @JsonProperty("why") Why why,
+        @JsonProperty("since") Instant since,
+        @JsonProperty("reason") String reason) {
     /** The reason as a closed list. */
     public enum Why {
         /** It does not reach its control group. */

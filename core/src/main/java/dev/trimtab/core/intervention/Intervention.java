@@ -1,5 +1,6 @@
 package dev.trimtab.core.intervention;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.ClockSkewGuard;
 import dev.trimtab.core.name.RegionId;
@@ -118,12 +119,12 @@ public sealed interface Intervention {
      * @param ended whether an operator ended it, at {@code until} by the clock of the controller that did
      */
     record Claim(
-            String actor,
-            String reason,
-            Instant since,
-            Instant until,
-            SortedSet<String> overridesRules,
-            boolean ended) {
+            @JsonProperty("actor") String actor,
+            @JsonProperty("reason") String reason,
+            @JsonProperty("since") Instant since,
+            @JsonProperty("until") Instant until,
+            @JsonProperty("overridesRules") SortedSet<String> overridesRules,
+            @JsonProperty("ended") boolean ended) {
         /** A claim that no operator has ended. */
         public Claim(String actor, String reason, Instant since, Instant until, SortedSet<String> overridesRules) {
             this(actor, reason, since, until, overridesRules, false);
@@ -149,12 +150,12 @@ public sealed interface Intervention {
      * @param lastResort whether users may go there when every other target became unhealthy after the drain began
      */
     record Drain(
-            String id,
-            CdnId cdn,
-            SortedSet<SteeredName> names,
-            SortedSet<RegionId> regions,
-            boolean lastResort,
-            Claim claim)
+            @JsonProperty("id") String id,
+            @JsonProperty("cdn") CdnId cdn,
+            @JsonProperty("names") SortedSet<SteeredName> names,
+            @JsonProperty("regions") SortedSet<RegionId> regions,
+            @JsonProperty("lastResort") boolean lastResort,
+            @JsonProperty("claim") Claim claim)
             implements Intervention {
         /** The name of the safety rule that keeps a working edge in every region. */
         public static final String LIVE_EDGE = "live-edge";
@@ -185,7 +186,12 @@ public sealed interface Intervention {
     }
 
     /** Sets exactly these shares. */
-    record Pin(String id, SteeredName name, Optional<RegionId> region, Shares shares, Claim claim)
+    record Pin(
+            @JsonProperty("id") String id,
+            @JsonProperty("name") SteeredName name,
+            @JsonProperty("region") Optional<RegionId> region,
+            @JsonProperty("sharesBp") Shares shares,
+            @JsonProperty("claim") Claim claim)
             implements Intervention {
         @Override
         public boolean concerns(SteeredName other) {
@@ -202,7 +208,12 @@ public sealed interface Intervention {
      *
      * @param name empty for every name
      */
-    record Freeze(String id, Optional<SteeredName> name, Scope scope, Claim claim) implements Intervention {
+    record Freeze(
+            @JsonProperty("id") String id,
+            @JsonProperty("name") Optional<SteeredName> name,
+            @JsonProperty("scope") Scope scope,
+            @JsonProperty("claim") Claim claim)
+            implements Intervention {
         /** What a freeze blocks. */
         public enum Scope {
             /** Automatic changes. Drains and pins are still written; {@link #WRITES} stops those, too. */

@@ -1,5 +1,6 @@
 package dev.trimtab.core.plan;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.trimtab.core.health.Evidence;
 import dev.trimtab.core.health.Verdict;
 import dev.trimtab.core.name.ClockSkewGuard;
@@ -16,7 +17,10 @@ import java.util.Optional;
  * @param millis see {@link Evidence#typicalMillis}
  * @param factor see {@link Evidence#latencyFactor}
  */
-public record Slowness(int millis, double factor, Instant since) {
+public record Slowness(
+        @JsonProperty("slowMillis") int millis,
+        @JsonProperty("slowFactor") double factor,
+        @JsonProperty("slowSince") Instant since) {
     /** After this, the controller's own verdict counts: the latency may have changed for good. */
     private static final Duration REMEMBERED = Duration.ofDays(1);
 

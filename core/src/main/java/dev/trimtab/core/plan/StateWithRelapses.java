@@ -1,5 +1,6 @@
 package dev.trimtab.core.plan;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.trimtab.core.name.ClockSkewGuard;
 import dev.trimtab.core.name.Shares;
 import java.time.Duration;
@@ -21,7 +22,9 @@ public record StateWithRelapses(
      *
      * @param filled at time {@code at}, from 0 to 1
      */
-    public record Cache(double filled, Instant at) {
+    public record Cache(
+            @JsonProperty("cacheFilled") double filled,
+            @JsonProperty("cacheAt") Instant at) {
         public static final Cache WARM = new Cache(1, Instant.EPOCH);
 
         /** Below this share a cache does not stay warm. */

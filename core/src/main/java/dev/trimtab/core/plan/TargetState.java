@@ -1,5 +1,6 @@
 package dev.trimtab.core.plan;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.trimtab.core.name.ClockSkewGuard;
 import dev.trimtab.core.spec.FailbackSpec;
 import java.time.Duration;
@@ -87,7 +88,12 @@ public sealed interface TargetState {
      * @param holdDown how long it must be healthy before users return
      * @param cleanSince since when it has been healthy; errors or a long time without a verdict reset it
      */
-    record Eased(int capBp, Instant steppedAt, Duration holdDown, Optional<Instant> cleanSince) implements Away {
+    record Eased(
+            @JsonProperty("capBp") int capBp,
+            @JsonProperty("steppedAt") Instant steppedAt,
+            @JsonProperty("holdDown") Duration holdDown,
+            @JsonProperty("cleanSince") Optional<Instant> cleanSince)
+            implements Away {
         @Override
         public TargetState upTo(Instant now) {
             return new Eased(
@@ -105,7 +111,11 @@ public sealed interface TargetState {
      * @param steppedAt when this maximum was set
      * @param since when the return began; a cache without a reported hit ratio counts as cold for some time after it
      */
-    record Returning(int capBp, Instant steppedAt, Instant since) implements TargetState {
+    record Returning(
+            @JsonProperty("capBp") int capBp,
+            @JsonProperty("steppedAt") Instant steppedAt,
+            @JsonProperty("since") Instant since)
+            implements TargetState {
         @Override
         public TargetState upTo(Instant now) {
             return new Returning(capBp, ClockSkewGuard.happened(steppedAt, now), ClockSkewGuard.happened(since, now));
@@ -133,7 +143,10 @@ public sealed interface TargetState {
      * @param at when the penalty was last changed
      * @param backAt when users last returned after a failure; {@link Instant#EPOCH} for never
      */
-    record Relapses(double penalty, Instant at, Instant backAt) {
+    record Relapses(
+            @JsonProperty("relapses") double penalty,
+            @JsonProperty("relapsesAt") Instant at,
+            @JsonProperty("backAt") Instant backAt) {
         /** The usual half-life of route flap damping (RFC 7196). */
         public static final Duration HALF_LIFE = Duration.ofMinutes(15);
 

@@ -1,5 +1,6 @@
 package dev.trimtab.core.plan;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.trimtab.core.health.Verdict;
 import dev.trimtab.core.intervention.Intervention;
 import dev.trimtab.core.name.CdnId;
@@ -18,7 +19,9 @@ public record TargetStates(SortedMap<Key, StateWithRelapses> byRegionAndCdn) {
     public static final TargetStates NONE = new TargetStates(new TreeMap<>());
 
     /** A CDN in a region. */
-    public record Key(RegionId region, CdnId cdn) implements Comparable<Key> {
+    public record Key(
+            @JsonProperty("region") RegionId region,
+            @JsonProperty("cdn") CdnId cdn) implements Comparable<Key> {
         @Override
         public int compareTo(Key other) {
             int byRegion = region.compareTo(other.region);

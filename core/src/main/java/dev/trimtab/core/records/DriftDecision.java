@@ -1,5 +1,6 @@
 package dev.trimtab.core.records;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.trimtab.core.name.ClockSkewGuard;
 import dev.trimtab.core.spec.PublishSpec;
 import java.time.Duration;
@@ -10,7 +11,9 @@ import java.util.Optional;
  * How the last change by another writer at a provider was handled (drift). It is stored, so that the next leader does
  * not correct a change that a person has repeated.
  */
-public record DriftDecision(Course course, Instant at) {
+public record DriftDecision(
+        @JsonProperty("course") Course course,
+        @JsonProperty("at") Instant at) {
     /**
      * Another writer's change is corrected once, because it may be a mistake. A further change within this time is
      * deliberate, so it stays until an operator decides.

@@ -1,5 +1,7 @@
 package dev.trimtab.core.safety;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
+
 /**
  * The result of one safety rule for one plan.
  *
@@ -7,7 +9,11 @@ package dev.trimtab.core.safety;
  * @param reason what the rule compared, with numbers: why it allows or blocks the plan
  * @param lifts what must change so that the rule allows the plan; empty when it does
  */
-public record RuleResult(String rule, Outcome outcome, String reason, String lifts) {
+public record RuleResult(
+        @JsonProperty("rule") String rule,
+        @JsonProperty("outcome") Outcome outcome,
+        @JsonProperty("numbers") String reason,
+        @JsonProperty("lifts") String lifts) {
     /** Whether a rule blocks a plan. */
     public enum Outcome {
         ALLOWS,

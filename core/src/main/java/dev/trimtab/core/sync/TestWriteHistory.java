@@ -1,5 +1,6 @@
 package dev.trimtab.core.sync;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.trimtab.core.name.ClockSkewGuard;
 import java.time.Duration;
 import java.time.Instant;
@@ -65,7 +66,10 @@ public record TestWriteHistory(State state, List<Trial> newest, Optional<Instant
      * @param at when its result was known
      * @param answer the answer of the provider, in one sentence
      */
-    public record Trial(Instant at, boolean accepted, String answer) {
+    public record Trial(
+            @JsonProperty("at") Instant at,
+            @JsonProperty("accepted") boolean accepted,
+            @JsonProperty("answer") String answer) {
         boolean failed() {
             return !accepted;
         }

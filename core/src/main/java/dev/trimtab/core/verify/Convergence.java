@@ -1,5 +1,6 @@
 package dev.trimtab.core.verify;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.trimtab.core.records.Generation;
 import java.time.Duration;
 import java.time.Instant;
@@ -22,7 +23,10 @@ public record Convergence(Generation generation, Instant since, List<Point> poin
      * @param following vantages whose resolver follows the plan
      * @param asked vantages whose resolver answers
      */
-    public record Point(Duration after, int following, int asked) {
+    public record Point(
+            @JsonProperty("after") Duration after,
+            @JsonProperty("following") int following,
+            @JsonProperty("asked") int asked) {
         /** Whether all resolvers that answer follow the plan. */
         public boolean all() {
             return asked > 0 && following == asked;

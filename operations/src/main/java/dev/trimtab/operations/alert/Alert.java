@@ -1,5 +1,6 @@
 package dev.trimtab.operations.alert;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.trimtab.core.event.Event;
 import dev.trimtab.core.name.Shares;
 import dev.trimtab.operations.text.Sentence;
@@ -20,7 +21,13 @@ import java.util.stream.Collectors;
  * @param usersBp the users in the affected regions, in basis points of the users of a name, summed over the names; empty when the
  *     configuration does not say how many users each region has
  */
-public record Alert(Kind kind, String subject, Instant since, int names, String sentence, Optional<Integer> usersBp) {
+public record Alert(
+        @JsonProperty("kind") Kind kind,
+        @JsonProperty("subject") String subject,
+        @JsonProperty("since") Instant since,
+        @JsonProperty("names") int names,
+        @JsonProperty("sentence") String sentence,
+        @JsonProperty("users") Optional<Integer> usersBp) {
     /** The sentence can quote answers of foreign servers, so its length is limited. */
     static final int SENTENCE_CHARS_MAX = 600;
 

@@ -1,5 +1,6 @@
 package dev.trimtab.operations.alert;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.trimtab.core.name.ClockSkewGuard;
 import dev.trimtab.core.name.Shares;
 import dev.trimtab.operations.text.Sentence;
@@ -48,7 +49,10 @@ public record AlertState(SortedMap<String, Entry> entries, Map<String, Instant> 
      * @param smallerSince since when it has been smaller than the last notification; empty when it has not
      */
     public record Entry(
-            Alert alert, Instant seenAt, Optional<Notification> lastNotification, Optional<Instant> smallerSince) {
+            @JsonProperty("situation") Alert alert,
+            @JsonProperty("seenAt") Instant seenAt,
+            @JsonProperty("told") Optional<Notification> lastNotification,
+            @JsonProperty("smallerSince") Optional<Instant> smallerSince) {
         public Entry(Alert alert, Instant seenAt, Optional<Notification> lastNotification) {
             this(alert, seenAt, lastNotification, Optional.empty());
         }

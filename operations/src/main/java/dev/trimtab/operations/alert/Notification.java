@@ -1,5 +1,6 @@
 package dev.trimtab.operations.alert;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import java.time.Instant;
 
 /**
@@ -9,7 +10,11 @@ import java.time.Instant;
  * @param at when the notification was decided
  * @param alert the alert at that time; with its final sentence when it has ended
  */
-public record Notification(Phase phase, int sequence, Instant at, Alert alert) {
+public record Notification(
+        @JsonProperty("phase") Phase phase,
+        @JsonProperty("sequence") int sequence,
+        @JsonProperty("at") Instant at,
+        @JsonProperty("situation") Alert alert) {
     /** What happened to the alert. */
     public enum Phase {
         BEGUN("begun"),

@@ -1,5 +1,6 @@
 package dev.trimtab.operations.alert;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.trimtab.core.name.ClockSkewGuard;
 import java.time.Duration;
 import java.time.Instant;
@@ -29,7 +30,10 @@ public record NotificationQueue(List<Waiting> waiting) {
     static final Duration PAUSE_MAX = Duration.ofHours(1);
 
     /** @param attempts number of failed attempts */
-    public record Waiting(Notification notification, int attempts, Instant notBefore) {}
+    public record Waiting(
+            @JsonProperty("notice") Notification notification,
+            @JsonProperty("attempts") int attempts,
+            @JsonProperty("notBefore") Instant notBefore) {}
 
     /** The new queue, and the number of discarded notifications. */
     public record Kept(NotificationQueue queue, int discarded) {}

@@ -1,5 +1,6 @@
 package dev.trimtab.operations.audit;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import java.time.Instant;
 
 /**
@@ -11,7 +12,13 @@ import java.time.Instant;
  * @param subject what the action changes, such as the id of an intervention or a name
  * @param sentence for people; no secret
  */
-public record AuditEntry(String id, Instant at, String actor, String action, String subject, String sentence) {
+public record AuditEntry(
+        @JsonProperty("id") String id,
+        @JsonProperty("at") Instant at,
+        @JsonProperty("actor") String actor,
+        @JsonProperty("action") String action,
+        @JsonProperty("subject") String subject,
+        @JsonProperty("sentence") String sentence) {
     public AuditEntry {
         if (id.isBlank() || actor.isBlank() || action.isBlank()) {
             throw new IllegalArgumentException("an audit entry needs an id, an actor and an action");

@@ -1,5 +1,6 @@
 package dev.trimtab.operations.audit;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.trimtab.core.name.Sha256;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -21,12 +22,12 @@ import java.util.TreeMap;
  *     leader
  */
 public record AuditLink(
-        String controller,
-        long sequence,
-        String previous,
-        AuditEntry entry,
-        SortedMap<String, String> heads,
-        String hash) {
+        @JsonProperty("controller") String controller,
+        @JsonProperty("sequence") long sequence,
+        @JsonProperty("previous") String previous,
+        @JsonProperty("entry") AuditEntry entry,
+        @JsonProperty("heads") SortedMap<String, String> heads,
+        @JsonProperty("hash") String hash) {
     /** The previous hash of the first entry. */
     public static final String START = "0".repeat(64);
 

@@ -1,5 +1,6 @@
 package dev.trimtab.operations.drill;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.trimtab.core.intervention.Intervention;
 import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.RegionId;
@@ -119,7 +120,12 @@ public sealed interface Drill {
 
     /** Moves the users of one name away from a healthy CDN, a fifth of them with each step. */
     record LiveDrain(
-            SteeredName name, CdnId cdn, SortedSet<RegionId> regions, Duration ramp, Duration hold, Duration max)
+            @JsonProperty("name") SteeredName name,
+            @JsonProperty("cdn") CdnId cdn,
+            @JsonProperty("regions") SortedSet<RegionId> regions,
+            @JsonProperty("ramp") Duration ramp,
+            @JsonProperty("hold") Duration hold,
+            @JsonProperty("max") Duration max)
             implements Live {
         public LiveDrain {
             regions = copy(regions);
@@ -134,7 +140,12 @@ public sealed interface Drill {
 
     /** Moves all names away from a healthy CDN, a fifth of the names with each step. */
     record FullFailover(
-            List<SteeredName> names, CdnId cdn, SortedSet<RegionId> regions, Duration ramp, Duration hold, Duration max)
+            @JsonProperty("names") List<SteeredName> names,
+            @JsonProperty("cdn") CdnId cdn,
+            @JsonProperty("regions") SortedSet<RegionId> regions,
+            @JsonProperty("ramp") Duration ramp,
+            @JsonProperty("hold") Duration hold,
+            @JsonProperty("max") Duration max)
             implements Live {
         public FullFailover {
             names = List.copyOf(names);
@@ -168,13 +179,13 @@ public sealed interface Drill {
 
     /** Sends a few users to a CDN that has fewer, or none. */
     record StandbyWarm(
-            SteeredName name,
-            CdnId cdn,
-            SortedSet<RegionId> regions,
-            int shareBp,
-            Duration ramp,
-            Duration hold,
-            Duration max)
+            @JsonProperty("name") SteeredName name,
+            @JsonProperty("cdn") CdnId cdn,
+            @JsonProperty("regions") SortedSet<RegionId> regions,
+            @JsonProperty("shareBp") int shareBp,
+            @JsonProperty("ramp") Duration ramp,
+            @JsonProperty("hold") Duration hold,
+            @JsonProperty("max") Duration max)
             implements Live {
         public static final int SHARE_MIN_BP = 100 * DrillTemplate.MoveUsers.STANDBY_MIN_PERCENT;
         public static final int SHARE_MAX_BP = 100 * DrillTemplate.MoveUsers.STANDBY_MAX_PERCENT;
@@ -196,13 +207,13 @@ public sealed interface Drill {
 
     /** Sends users past all CDNs, straight to an origin. */
     record OriginOnly(
-            SteeredName name,
-            CdnId cdn,
-            SortedSet<RegionId> regions,
-            int shareBp,
-            Duration ramp,
-            Duration hold,
-            Duration max)
+            @JsonProperty("name") SteeredName name,
+            @JsonProperty("cdn") CdnId cdn,
+            @JsonProperty("regions") SortedSet<RegionId> regions,
+            @JsonProperty("shareBp") int shareBp,
+            @JsonProperty("ramp") Duration ramp,
+            @JsonProperty("hold") Duration hold,
+            @JsonProperty("max") Duration max)
             implements Live {
         public OriginOnly {
             regions = copy(regions);
@@ -224,7 +235,12 @@ public sealed interface Drill {
      * @param fault result of every simulated probe of the CDN
      * @param lasts duration of the fault in simulated time
      */
-    record Shadow(SteeredName name, CdnId cdn, SortedSet<RegionId> regions, FailureClass fault, Duration lasts)
+    record Shadow(
+            @JsonProperty("name") SteeredName name,
+            @JsonProperty("cdn") CdnId cdn,
+            @JsonProperty("regions") SortedSet<RegionId> regions,
+            @JsonProperty("fault") FailureClass fault,
+            @JsonProperty("lasts") Duration lasts)
             implements Drill {
         public static final Duration MAX = Duration.ofHours(DrillTemplate.InjectFault.LASTS_MAX_HOURS);
 
@@ -247,7 +263,12 @@ public sealed interface Drill {
      *
      * @param incident its name in the library
      */
-    record Tabletop(SteeredName name, CdnId cdn, SortedSet<RegionId> regions, String incident) implements Drill {
+    record Tabletop(
+            @JsonProperty("name") SteeredName name,
+            @JsonProperty("cdn") CdnId cdn,
+            @JsonProperty("regions") SortedSet<RegionId> regions,
+            @JsonProperty("incident") String incident)
+            implements Drill {
         public Tabletop {
             regions = copy(regions);
         }
@@ -262,7 +283,11 @@ public sealed interface Drill {
      * Moves a test record away from the CDN at every provider of the name. No user asks for that record. It tests
      * credentials, APIs and name servers, but not detection, resolvers or the other CDN.
      */
-    record CanaryRecord(SteeredName name, CdnId cdn, SortedSet<RegionId> regions) implements Drill {
+    record CanaryRecord(
+            @JsonProperty("name") SteeredName name,
+            @JsonProperty("cdn") CdnId cdn,
+            @JsonProperty("regions") SortedSet<RegionId> regions)
+            implements Drill {
         public CanaryRecord {
             regions = copy(regions);
         }
@@ -278,7 +303,12 @@ public sealed interface Drill {
      *
      * @param person the name of their token; empty for anybody
      */
-    record Access(SteeredName name, CdnId cdn, SortedSet<RegionId> regions, Optional<String> person, Duration within)
+    record Access(
+            @JsonProperty("name") SteeredName name,
+            @JsonProperty("cdn") CdnId cdn,
+            @JsonProperty("regions") SortedSet<RegionId> regions,
+            @JsonProperty("person") Optional<String> person,
+            @JsonProperty("within") Duration within)
             implements Drill {
         public Access {
             regions = copy(regions);
@@ -302,14 +332,14 @@ public sealed interface Drill {
      * @param configuration the digest of the last one in that time
      */
     record RealFailover(
-            List<SteeredName> names,
-            int namesInAll,
-            CdnId cdn,
-            SortedSet<RegionId> regions,
-            List<Exposure> exposures,
-            List<String> approvedBy,
-            List<String> interventions,
-            String configuration)
+            @JsonProperty("names") List<SteeredName> names,
+            @JsonProperty("namesInAll") int namesInAll,
+            @JsonProperty("cdn") CdnId cdn,
+            @JsonProperty("regions") SortedSet<RegionId> regions,
+            @JsonProperty("exposures") List<Exposure> exposures,
+            @JsonProperty("approvedBy") List<String> approvedBy,
+            @JsonProperty("interventions") List<String> interventions,
+            @JsonProperty("configuration") String configuration)
             implements Drill {
         /** Begins the id of its run. */
         public static final String ID_PREFIX = "failover-";

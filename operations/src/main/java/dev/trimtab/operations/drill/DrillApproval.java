@@ -1,5 +1,6 @@
 package dev.trimtab.operations.drill;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import java.time.Instant;
 import java.util.List;
 
@@ -9,9 +10,14 @@ import java.util.List;
  * @param until the drill does not start if approvals are missing then
  * @param given the oldest first
  */
-public record DrillApproval(int required, Instant until, List<Given> given) {
+public record DrillApproval(
+        @JsonProperty("required") int required,
+        @JsonProperty("until") Instant until,
+        @JsonProperty("given") List<Given> given) {
     /** One person's approval. */
-    public record Given(String actor, Instant at) {}
+    public record Given(
+            @JsonProperty("actor") String actor,
+            @JsonProperty("at") Instant at) {}
 
     public DrillApproval {
         given = List.copyOf(given);

@@ -1,5 +1,6 @@
 package dev.trimtab.operations.drill;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.Optional;
@@ -10,12 +11,23 @@ import java.util.Optional;
  * @param id unique in its run: a number, or {@code objective-2} for a missed objective
  * @param task empty for a missed objective that has no owner yet
  */
-public record DrillFinding(String id, String text, Optional<Task> task, Optional<Closed> closed) {
+public record DrillFinding(
+        @JsonProperty("id") String id,
+        @JsonProperty("text") String text,
+        @JsonProperty("task") Optional<Task> task,
+        @JsonProperty("closed") Optional<Closed> closed) {
     /** Who must correct it until when, and who has entered that. */
-    public record Task(String owner, LocalDate due, String actor, Instant at) {}
+    public record Task(
+            @JsonProperty("owner") String owner,
+            @JsonProperty("due") LocalDate due,
+            @JsonProperty("actor") String actor,
+            @JsonProperty("at") Instant at) {}
 
     /** @param note what was done */
-    public record Closed(String actor, Instant at, String note) {}
+    public record Closed(
+            @JsonProperty("actor") String actor,
+            @JsonProperty("at") Instant at,
+            @JsonProperty("note") String note) {}
 
     /** Where a finding stands. */
     public enum State {

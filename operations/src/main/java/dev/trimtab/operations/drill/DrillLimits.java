@@ -1,5 +1,6 @@
 package dev.trimtab.operations.drill;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.trimtab.core.spec.DrillTemplate.Objectives;
 import java.time.Duration;
 import java.util.Optional;
@@ -15,12 +16,12 @@ import java.util.Optional;
  * @param decided from the verdict, or from the last step, until the plan; empty when that is only measured
  */
 public record DrillLimits(
-        Duration applied,
-        Duration followed,
-        Duration restored,
-        Optional<Duration> detected,
-        Optional<Duration> decided,
-        Optional<Guardrails> guardrails) {
+        @JsonProperty("applied") Duration applied,
+        @JsonProperty("followed") Duration followed,
+        @JsonProperty("restored") Duration restored,
+        @JsonProperty("detected") Optional<Duration> detected,
+        @JsonProperty("decided") Optional<Duration> decided,
+        @JsonProperty("guardrails") Optional<Guardrails> guardrails) {
 
     public static final DrillLimits USUAL =
             new DrillLimits(Objectives.USUAL_APPLY, Objectives.USUAL_PROPAGATE, Objectives.USUAL_RESTORE);
@@ -32,7 +33,10 @@ public record DrillLimits(
      * @param latency of the probes of a target that takes the users; empty to stop only when it is DEGRADED
      * @param originRps requests a second at an origin; empty for its capacity less the headroom
      */
-    public record Guardrails(Optional<Integer> errorRatioBp, Optional<Duration> latency, Optional<Long> originRps) {
+    public record Guardrails(
+            @JsonProperty("errorRatioBp") Optional<Integer> errorRatioBp,
+            @JsonProperty("latency") Optional<Duration> latency,
+            @JsonProperty("originRps") Optional<Long> originRps) {
         public static final Guardrails USUAL = new Guardrails(Optional.empty(), Optional.empty(), Optional.empty());
     }
 

@@ -1,5 +1,7 @@
 package dev.trimtab.operations.drill;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.trimtab.core.name.ImmutableMaps;
 import dev.trimtab.core.name.ProviderId;
 import dev.trimtab.core.name.Shares;
@@ -26,19 +28,19 @@ import java.util.function.Consumer;
  * @param samples the course of the run, the oldest first
  */
 public record DrillMeasurements(
-        Optional<Duration> applied,
-        Optional<Duration> followed,
-        Optional<Duration> restored,
-        Optional<Duration> detected,
-        Optional<Duration> decided,
-        SortedMap<ProviderId, Duration> accepted,
-        List<Convergence.Point> curve,
-        Optional<Integer> lateBp,
-        Optional<Integer> leftBp,
-        Optional<Integer> movedBp,
-        Optional<Long> originPeakRps,
-        boolean relapsed,
-        List<Sample> samples) {
+        @JsonProperty("applied") Optional<Duration> applied,
+        @JsonProperty("followed") Optional<Duration> followed,
+        @JsonProperty("restored") Optional<Duration> restored,
+        @JsonProperty("detected") Optional<Duration> detected,
+        @JsonProperty("decided") Optional<Duration> decided,
+        @JsonProperty("accepted") SortedMap<ProviderId, Duration> accepted,
+        @JsonProperty("curve") List<Convergence.Point> curve,
+        @JsonProperty("lateBp") Optional<Integer> lateBp,
+        @JsonProperty("leftBp") Optional<Integer> leftBp,
+        @JsonProperty("movedBp") Optional<Integer> movedBp,
+        @JsonProperty("originPeakRps") Optional<Long> originPeakRps,
+        @JsonProperty("relapsed") boolean relapsed,
+        @JsonProperty("samples") List<Sample> samples) {
     public static final DrillMeasurements NOTHING =
             new DrillMeasurements(Optional.empty(), Optional.empty(), Optional.empty());
 
@@ -74,7 +76,15 @@ public record DrillMeasurements(
      * @param requestsBp its part of all requests, by the signals
      * @param originRps requests a second at the origins, by the signals
      */
-    public record Sample(Instant at, int shareBp, Optional<Integer> requestsBp, Optional<Long> originRps) {}
+    public record Sample(
+            @JsonProperty("at") Instant at,
+            @JsonProperty("shareBp") int shareBp,
+
+            @JsonInclude(JsonInclude.Include.NON_ABSENT) @JsonProperty("requestsBp")
+            Optional<Integer> requestsBp,
+
+            @JsonInclude(JsonInclude.Include.NON_ABSENT) @JsonProperty("originRps")
+            Optional<Long> originRps) {}
 
     public DrillMeasurements {
         accepted = ImmutableMaps.sorted(accepted);

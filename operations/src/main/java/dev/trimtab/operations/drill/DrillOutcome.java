@@ -1,11 +1,14 @@
 package dev.trimtab.operations.drill;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
+
 /**
  * Why a drill run ended.
  *
  * @param because one sentence, with numbers
  */
-public record DrillOutcome(By by, String because) {
+public record DrillOutcome(
+        @JsonProperty("by") By by, @JsonProperty("because") String because) {
     /** What ended it. */
     public enum By {
         COMPLETED,

@@ -1,5 +1,6 @@
 package dev.trimtab.operations.drill;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.trimtab.core.name.Shares;
 import dev.trimtab.core.verify.Convergence;
 import dev.trimtab.operations.drill.DrillMeasurements.Objective;
@@ -20,7 +21,9 @@ public final class DrillResults {
     private static final String RESTORED = "share given back";
 
     /** @param value with its unit, or "not measured" */
-    public record Figure(String what, String value) {}
+    public record Figure(
+            @JsonProperty("what") String what,
+            @JsonProperty("value") String value) {}
 
     private DrillResults() {}
 

@@ -1,5 +1,6 @@
 package dev.trimtab.operations.drill;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.trimtab.core.event.Event;
 import dev.trimtab.core.intervention.Intervention;
 import dev.trimtab.core.name.ImmutableMaps;
@@ -28,24 +29,24 @@ import java.util.stream.Collectors;
  * @param findings those that people have entered; {@link DrillFindings#of} adds the missed objectives
  */
 public record DrillRun(
-        String id,
-        long revision,
-        Drill drill,
-        DrillLimits limits,
-        String actor,
-        String reason,
-        Instant requestedAt,
-        Stage stage,
-        Instant since,
-        Instant renewedAt,
-        SortedMap<RegionId, Shares> before,
-        SortedMap<RegionId, Shares> during,
-        Optional<DrillOutcome> outcome,
-        DrillMeasurements measured,
-        List<Entry> timeline,
-        Optional<DrillApproval> approval,
-        Optional<Pause> pause,
-        List<DrillFinding> findings) {
+        @JsonProperty("id") String id,
+        @JsonProperty("revision") long revision,
+        @JsonProperty("drill") Drill drill,
+        @JsonProperty("limits") DrillLimits limits,
+        @JsonProperty("actor") String actor,
+        @JsonProperty("reason") String reason,
+        @JsonProperty("requestedAt") Instant requestedAt,
+        @JsonProperty("stage") Stage stage,
+        @JsonProperty("since") Instant since,
+        @JsonProperty("renewedAt") Instant renewedAt,
+        @JsonProperty("before") SortedMap<RegionId, Shares> before,
+        @JsonProperty("during") SortedMap<RegionId, Shares> during,
+        @JsonProperty("ending") Optional<DrillOutcome> outcome,
+        @JsonProperty("measured") DrillMeasurements measured,
+        @JsonProperty("timeline") List<Entry> timeline,
+        @JsonProperty("approval") Optional<DrillApproval> approval,
+        @JsonProperty("pause") Optional<Pause> pause,
+        @JsonProperty("findings") List<DrillFinding> findings) {
     /** Longer than a change of leaders takes, and short enough for users who are moved without need. */
     public static final Duration LEASE = Duration.ofSeconds(60);
 
@@ -72,14 +73,18 @@ public record DrillRun(
     }
 
     /** An entry of the timeline in the report. */
-    public record Entry(Instant at, String sentence) {}
+    public record Entry(
+            @JsonProperty("at") Instant at,
+            @JsonProperty("sentence") String sentence) {}
 
     /**
      * Users stay where they are, and the times of ramp and hold do not pass.
      *
      * @param until the drill ends then, unless it was resumed
      */
-    public record Pause(Instant since, Instant until) {}
+    public record Pause(
+            @JsonProperty("since") Instant since,
+            @JsonProperty("until") Instant until) {}
 
     /** Result of a run. */
     public enum Verdict {

@@ -1,5 +1,7 @@
 package dev.trimtab.operations.drill;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.trimtab.core.name.CdnId;
 import java.time.Instant;
 import java.util.List;
@@ -16,7 +18,15 @@ import java.util.stream.Stream;
  * @param from when the first such plan was decided
  * @param until one TTL after the providers had the shares from before again; empty while it lasts
  */
-public record Exposure(CdnId cdn, List<String> gaps, int beforeBp, int peakBp, Instant from, Optional<Instant> until) {
+public record Exposure(
+        @JsonProperty("cdn") CdnId cdn,
+        @JsonProperty("gaps") List<String> gaps,
+        @JsonProperty("beforeBp") int beforeBp,
+        @JsonProperty("peakBp") int peakBp,
+        @JsonProperty("from") Instant from,
+
+        @JsonInclude(JsonInclude.Include.NON_ABSENT) @JsonProperty("until")
+        Optional<Instant> until) {
     public Exposure {
         gaps = List.copyOf(gaps);
     }

@@ -1,5 +1,6 @@
 package dev.trimtab.operations.status;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.trimtab.core.health.Verdict;
 import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.HostName;
@@ -65,7 +66,10 @@ public record PublicStatus(Instant at, State state, List<Service> services, int 
      *
      * @param since when its state began, if known; empty without problems
      */
-    public record Service(HostName host, State state, Optional<Instant> since) {}
+    public record Service(
+            @JsonProperty("host") HostName host,
+            @JsonProperty("state") State state,
+            @JsonProperty("since") Optional<Instant> since) {}
 
     /**
      * All hosts with the same kind of problem.

@@ -1,5 +1,6 @@
 package dev.trimtab.sim.recording;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.name.Shares;
 import dev.trimtab.core.name.SteeredName;
@@ -26,10 +27,17 @@ public record BacktestResult(
         double unhealthyShareMinutes,
         double failedProbeMinutes) {
     /** An event and its sentence. */
-    public record ReportedEvent(Instant at, Optional<SteeredName> name, String type, String sentence) {}
+    public record ReportedEvent(
+            @JsonProperty("at") Instant at,
+            @JsonProperty("name") Optional<SteeredName> name,
+            @JsonProperty("type") String type,
+            @JsonProperty("sentence") String sentence) {}
 
     /** The shares of a region before and after a change. */
-    public record Change(RegionId region, Shares before, Shares after) {}
+    public record Change(
+            RegionId region,
+            @JsonProperty("before") Shares before,
+            @JsonProperty("after") Shares after) {}
 
     /**
      * A change of the published shares and its reason.

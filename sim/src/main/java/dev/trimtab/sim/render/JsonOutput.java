@@ -1,11 +1,17 @@
 package dev.trimtab.sim.render;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.databind.BeanDescription;
 import com.fasterxml.jackson.databind.JsonSerializer;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.SerializationConfig;
 import com.fasterxml.jackson.databind.SerializerProvider;
 import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
 import com.fasterxml.jackson.databind.module.SimpleModule;
+import com.fasterxml.jackson.databind.ser.BeanPropertyWriter;
+import com.fasterxml.jackson.databind.ser.BeanSerializerModifier;
+import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
 import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.HostName;
 import dev.trimtab.core.name.Network;
@@ -35,8 +41,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Tells Jackson how to write records for other programs, in the API and in the output of commands. Names and times are texts,
- * constants are words, shares are basis points, and an empty {@code Optional} is null. A record is written only after its
- * fields were named, so neither a new nor a renamed component changes the output unnoticed.
+ * constants are words, shares are basis points, and an empty {@code Optional} is null. Of a record, only the components with a
+ * {@link JsonProperty} are written, so renaming one does not change the output. Stored records have that annotation on every component.
+ * Where the output needs fewer fields or another shape, {@link #fields} describes it.
  */
 public final class JsonOutput {
     private final SimpleModule forms = new SimpleModule();
@@ -61,10 +68,8 @@ public final class JsonOutput {
         }
         as(Enum.class, JsonOutput::word);
         as(Shares.class, Shares::bp);
-        as(Optional.class, JsonOutput::content);
-        as(Record.class, other -> {
-            throw new IllegalStateException(other.getClass() + " needs the names of its fields: JsonOutput.fields");
-        });
+
+        forms.setSerializerModifier(new OnlyAnnotated());
     }
 
     /** An enum constant as a word: {@code AWAIT_APPROVAL} becomes {@code await-approval}. */
@@ -90,7 +95,7 @@ public final class JsonOutput {
     }
 
     /**
-     * Names the fields of a record, separated by spaces.
+     * Names the fields of a record, separated by spaces. Its annotations are ignored then.
      *
      * <ul>
      *   <li>{@code since} is the result of the method with this name, and {@code cdn=target.cdn} that of other methods.
@@ -121,11 +126,23 @@ public final class JsonOutput {
         // Otherwise the decimal 100 would become 1E+2.
         return new ObjectMapper()
                 .configure(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES, false)
-                .registerModule(forms);
+                .registerModules(forms, new Jdk8Module());
     }
 
     private static @Nullable Object content(@Nullable Object value) {
         return value instanceof Optional<?> optional ? optional.orElse(null) : value;
+    }
+
+    private static final class OnlyAnnotated extends BeanSerializerModifier {
+        @Override
+        public List<BeanPropertyWriter> changeProperties(
+                SerializationConfig config, BeanDescription type, List<BeanPropertyWriter> fields) {
+            fields.removeIf(field -> field.getAnnotation(JsonProperty.class) == null);
+            if (fields.isEmpty()) {
+                throw new IllegalStateException(type.getBeanClass() + " needs the names of its fields: @JsonProperty");
+            }
+            return fields;
+        }
     }
 
     private record Field(String name, boolean optional, Function<Object, @Nullable Object> value) {

@@ -1,5 +1,6 @@
 package dev.trimtab.sim.render;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -16,7 +17,6 @@ import dev.trimtab.operations.whatif.WhatIf;
 import dev.trimtab.sim.engine.DecisionSnapshot;
 import dev.trimtab.sim.recording.Backtest;
 import dev.trimtab.sim.recording.BacktestResult;
-import dev.trimtab.sim.replay.Expectations;
 import dev.trimtab.sim.replay.ReplayRun;
 import dev.trimtab.sim.replay.Replays;
 import dev.trimtab.sim.trial.TrialReport;
@@ -37,8 +37,6 @@ public final class ResultJson {
     // If you rename a component of one of these records, every test of a result fails until you name it here.
     private static final ObjectMapper REPLAYS = new JsonOutput()
             .as(Double.class, ResultJson::rounded)
-            .fields(Replays.Result.class, "id variant policy score expect=expectations")
-            .fields(Expectations.Result.class, "line rule result=outcome detail")
             .fields(
                     ReplayRun.Score.class,
                     "badUserMinutes relief90Minutes=relief dnsWrites falseMoves peakOriginLoadRatio"
@@ -74,8 +72,6 @@ public final class ResultJson {
             .fields(
                     Moved.class,
                     "at=moved.at name=moved.name move=moved.move because=moved.because right=moved.right regions")
-            .fields(BacktestResult.Change.class, "before after")
-            .fields(BacktestResult.ReportedEvent.class, "at name type sentence")
             .mapper();
 
     private static final ObjectMapper TRIALS = new JsonOutput()
@@ -87,9 +83,6 @@ public final class ResultJson {
                     TrialReport.Name.class,
                     "name watchedSeconds=watched.toSeconds failingMinutes=onFailing"
                             + " failingMinutesWithAutomation=onFailingPlanned")
-            .fields(
-                    TrialReport.Move.class,
-                    "at name move=kind before after why answers during back sparedMinutes=spared lostMinutes=lost")
             .fields(TrialReport.Page.class, "at ended alert severity sentence names")
             .mapper();
 
@@ -106,14 +99,15 @@ public final class ResultJson {
             .mapper();
 
     private static final ObjectMapper AUDIT = new JsonOutput()
-            .fields(Audit.class, "entries flaws")
             .fields(
                     AuditLink.class,
                     "at=entry.at controller sequence actor=entry.actor action=entry.action subject=entry.subject"
                             + " sentence=entry.sentence hash")
             .mapper();
 
-    private record Audit(List<AuditLink> entries, List<String> flaws) {}
+    private record Audit(
+            @JsonProperty("entries") List<AuditLink> entries,
+            @JsonProperty("flaws") List<String> flaws) {}
 
     private record Moment(
             DecisionSnapshot snapshot, Optional<String> variant, Optional<Decided> inForce, Decided decision) {}

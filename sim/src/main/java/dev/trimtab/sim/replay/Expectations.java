@@ -1,5 +1,6 @@
 package dev.trimtab.sim.replay;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.trimtab.config.Cursor;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -30,7 +31,12 @@ public final class Expectations {
      * @param expected the expectation as written
      * @param detail explanation with numbers and the offset of the first violation
      */
-    public record Result(int line, String rule, String expected, Outcome outcome, String detail) {}
+    public record Result(
+            @JsonProperty("line") int line,
+            @JsonProperty("rule") String rule,
+            String expected,
+            @JsonProperty("result") Outcome outcome,
+            @JsonProperty("detail") String detail) {}
 
     /** @param rerun repeats the run without some kinds of probes */
     Expectations(ReplayRun run, Function<Set<String>, ReplayRun> rerun) {

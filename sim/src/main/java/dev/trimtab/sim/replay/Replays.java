@@ -1,5 +1,6 @@
 package dev.trimtab.sim.replay;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -18,11 +19,11 @@ public final class Replays {
      * @param variant empty for the base script
      */
     public record Result(
-            String id,
-            Optional<String> variant,
-            String policy,
-            ReplayRun.Score score,
-            List<Expectations.Result> expectations,
+            @JsonProperty("id") String id,
+            @JsonProperty("variant") Optional<String> variant,
+            @JsonProperty("policy") String policy,
+            @JsonProperty("score") ReplayRun.Score score,
+            @JsonProperty("expect") List<Expectations.Result> expectations,
             ReplayRun run) {
         /** Whether every expectation passed. Unsupported expectations count as not passed. */
         public boolean passed() {

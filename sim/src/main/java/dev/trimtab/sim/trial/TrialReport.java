@@ -1,5 +1,6 @@
 package dev.trimtab.sim.trial;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.trimtab.core.event.Event;
 import dev.trimtab.core.name.SteeredName;
 import java.time.Duration;
@@ -78,17 +79,17 @@ public record TrialReport(
      * @param lost minutes on failing targets that the move would have cost, because it led to a target that failed then
      */
     public record Move(
-            Instant at,
-            String name,
-            String kind,
-            String before,
-            String after,
-            String why,
-            String answers,
-            String during,
-            Optional<Instant> back,
-            double spared,
-            double lost) {
+            @JsonProperty("at") Instant at,
+            @JsonProperty("name") String name,
+            @JsonProperty("move") String kind,
+            @JsonProperty("before") String before,
+            @JsonProperty("after") String after,
+            @JsonProperty("why") String why,
+            @JsonProperty("answers") String answers,
+            @JsonProperty("during") String during,
+            @JsonProperty("back") Optional<Instant> back,
+            @JsonProperty("sparedMinutes") double spared,
+            @JsonProperty("lostMinutes") double lost) {
         private static Move of(String name, Entry entry) {
             return new Move(
                     entry.at,

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.core.name.CdnId;
 import java.time.Instant;
@@ -40,6 +42,24 @@ class JsonOutputTest {
                 .valueToTree(MOVE);
 
         assertThat(written).hasToString(json);
+    }
+
+    @Test
+    void only_annotated_components_are_written_unless_the_fields_are_named() {
+        record Link(
+                @JsonProperty("until") Instant ends,
+                String secret,
+                @JsonProperty("cdn") Optional<CdnId> cdn,
+
+                @JsonProperty("note") @JsonInclude(JsonInclude.Include.NON_ABSENT)
+                Optional<String> note) {}
+        Link link = new Link(Instant.EPOCH, "hidden", Optional.empty(), Optional.empty());
+
+        JsonNode annotated = new JsonOutput().mapper().valueToTree(link);
+        JsonNode named = new JsonOutput().fields(Link.class, "cdn*").mapper().valueToTree(link);
+
+        assertThat(annotated).hasToString("{\"until\":\"1970-01-01T00:00:00Z\",\"cdn\":null}");
+        assertThat(named).hasToString("{\"cdn\":\"*\"}");
     }
 
     @Test
