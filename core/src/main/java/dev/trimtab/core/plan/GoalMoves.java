@@ -67,6 +67,13 @@ final class GoalMoves {
         return goal;
     }
 
+    /** The goal within these rules, without the targets that get no users for now. */
+    private GoalShares reachable(List<SafetyRuleSpec> rules) {
+        return !rules.isEmpty() || situation.allTargets().stream().anyMatch(GoalMoves::staysAway)
+                ? GoalShares.of(situation, removed.emptied(Refused.NOTHING), GoalMoves::staysAway, rules)
+                : goal();
+    }
+
     /**
      * Whether the reserve below the limits stays free on the way to a goal. Otherwise users of other regions would have to free it,
      * write after write. It is used only where even the shares without faults need it.
@@ -96,7 +103,8 @@ final class GoalMoves {
                     .toList();
             for (Target to : first) {
                 if (!limits.of(to).isEmpty() && first.stream().anyMatch(GoalMoves::takesAnyShare)) {
-                    all = all.and(to, "final share", to.shareIn(goal().plan()));
+                    all = all.and(
+                            to, "final share", to.shareIn(reachable(List.of()).plan()));
                 }
             }
         }
@@ -121,10 +129,7 @@ final class GoalMoves {
             return Optional.empty();
         }
         List<SafetyRuleSpec> rules = refused.shortening();
-        GoalShares reachable =
-                !rules.isEmpty() || situation.allTargets().stream().anyMatch(GoalMoves::staysAway)
-                        ? GoalShares.of(situation, same, GoalMoves::staysAway, rules)
-                        : goal();
+        GoalShares reachable = reachable(rules);
         // Weights that break a rule may be a typo. Only users of an origin or a standby move up to its limit.
         // An ending CDN loses its users in steps, see Departures.
         Predicate<Target> leaves = from -> (rules.isEmpty() || from.standsIn())
