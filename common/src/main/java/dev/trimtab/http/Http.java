@@ -220,6 +220,9 @@ public final class Http implements AutoCloseable {
      * @param timeout the time limit for the connection and the answer
      */
     private Result<Answer> send(Request request, Duration connect, Duration timeout, Optional<ProxyOptions> proxy) {
+        if (client == null) {
+            return offline(request);
+        }
         if (timeout.isNegative() || timeout.isZero()) {
             // After such a long pause this controller may no longer be the leader.
             return Result.failed(Kind.NOT_SENT, "time limit used up before the request to " + request.server());
@@ -261,11 +264,15 @@ public final class Http implements AutoCloseable {
         }
     }
 
+    private static Result<Answer> offline(Request request) {
+        return Result.failed(Kind.NOT_SENT, "offline, so nothing is sent to " + request.server());
+    }
+
     /** @param bytes after so many, the rest of the body is not read */
     private Result<Answer> exchange(
             Request request, RequestOptions options, int bytes, Duration connect, Duration timeout) {
         if (client == null) {
-            return Result.failed(Kind.NOT_SENT, "offline, so nothing is sent to " + request.server());
+            return offline(request);
         }
         long began = System.nanoTime();
         // Completed exactly once: with the connection over which the request is sent, or empty at the time limit, after

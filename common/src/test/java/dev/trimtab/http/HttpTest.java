@@ -55,6 +55,14 @@ final class HttpTest {
         }
     }
 
+    @Test
+    void an_offline_client_refuses_before_it_looks_up_the_host() {
+        Result<Http.Answer> answer = Http.OFFLINE.send(
+                new Http.Request("GET", URI.create("http://api.invalid/"), Map.of(), ""), Duration.ofSeconds(30));
+
+        assertThat(answer.toString()).contains("offline, so nothing is sent to http://api.invalid");
+    }
+
     /** The address 0.0.0.0 leads to this machine, but is no loopback address, which a proxy would never get. */
     @ParameterizedTest
     @ValueSource(strings = {"http", "https"})
