@@ -1,5 +1,6 @@
 package dev.trimtab.operations.port;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.trimtab.core.name.ProviderId;
 import dev.trimtab.core.name.SteeredName;
@@ -37,7 +38,7 @@ public interface ReplacedRecordStore {
      * @param raw the records in the provider's own format, as {@link Snapshot#raw} has them: its adapter can write them back
      */
     record ReplacedRecords(
-            SteeredName name,
+            @JsonIgnore SteeredName name,
             @JsonProperty("provider") ProviderId provider,
             @JsonProperty("at") Instant at,
             @JsonProperty("actor") String actor,

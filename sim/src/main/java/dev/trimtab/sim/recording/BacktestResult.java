@@ -1,5 +1,6 @@
 package dev.trimtab.sim.recording;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.name.Shares;
@@ -35,7 +36,7 @@ public record BacktestResult(
 
     /** The shares of a region before and after a change. */
     public record Change(
-            RegionId region,
+            @JsonIgnore RegionId region,
             @JsonProperty("before") Shares before,
             @JsonProperty("after") Shares after) {}
 

@@ -138,7 +138,11 @@ public final class JsonOutput {
         public List<BeanPropertyWriter> changeProperties(
                 SerializationConfig config, BeanDescription type, List<BeanPropertyWriter> fields) {
             fields.removeIf(field -> field.getAnnotation(JsonProperty.class) == null);
-            if (fields.isEmpty()) {
+            if (fields.isEmpty()
+                    || fields.stream()
+                            .anyMatch(field -> field.getAnnotation(JsonProperty.class)
+                                    .value()
+                                    .isEmpty())) {
                 throw new IllegalStateException(type.getBeanClass() + " needs the names of its fields: @JsonProperty");
             }
             return fields;

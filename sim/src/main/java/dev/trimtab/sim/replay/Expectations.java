@@ -1,5 +1,6 @@
 package dev.trimtab.sim.replay;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.trimtab.config.Cursor;
 import java.util.ArrayList;
@@ -34,7 +35,7 @@ public final class Expectations {
     public record Result(
             @JsonProperty("line") int line,
             @JsonProperty("rule") String rule,
-            String expected,
+            @JsonIgnore String expected,
             @JsonProperty("result") Outcome outcome,
             @JsonProperty("detail") String detail) {}
 

@@ -1,5 +1,6 @@
 package dev.trimtab.sim.replay;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.Collections;
 import java.util.HashMap;
@@ -24,7 +25,7 @@ public final class Replays {
             @JsonProperty("policy") String policy,
             @JsonProperty("score") ReplayRun.Score score,
             @JsonProperty("expect") List<Expectations.Result> expectations,
-            ReplayRun run) {
+            @JsonIgnore ReplayRun run) {
         /** Whether every expectation passed. Unsupported expectations count as not passed. */
         public boolean passed() {
             return expectations.stream().allMatch(one -> one.outcome() == Expectations.Outcome.PASS);

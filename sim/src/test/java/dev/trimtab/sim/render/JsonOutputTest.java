@@ -74,4 +74,12 @@ class JsonOutputTest {
         assertThatThrownBy(() -> new JsonOutput().mapper().valueToTree(MOVE))
                 .hasMessageContaining("Move needs the names of its fields");
     }
+
+    @Test
+    void an_annotation_without_a_name_is_refused() {
+        record Link(@JsonProperty String cdn) {}
+
+        assertThatThrownBy(() -> new JsonOutput().mapper().valueToTree(new Link("a")))
+                .hasMessageContaining("Link needs the names of its fields");
+    }
 }
