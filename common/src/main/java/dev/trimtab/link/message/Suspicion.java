@@ -2,6 +2,7 @@ package dev.trimtab.link.message;
 
 import dev.trimtab.core.name.TargetId;
 import dev.trimtab.core.name.VantageId;
+import dev.trimtab.core.spec.DetectSpec;
 import java.util.Optional;
 
 /**
@@ -13,7 +14,7 @@ public record Suspicion(VantageId by, TargetId target) {
      * Controllers accept this many suspicions per second from one vantage on average. A vantage that sends more is faulty
      * itself.
      */
-    public static final int ACCEPTED_PER_SECOND = 50;
+    public static final int ACCEPTED_PER_SECOND = 2 * DetectSpec.SUSPICIONS_PER_SECOND;
 
     /** This many suspicions may arrive at once, for example after a network delay of some seconds. */
     public static final int ACCEPTED_BURST = 2 * ACCEPTED_PER_SECOND;

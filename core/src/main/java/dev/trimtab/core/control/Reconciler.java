@@ -8,7 +8,9 @@ import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.ProviderId;
 import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.plan.Move;
+import dev.trimtab.core.plan.NewOutage;
 import dev.trimtab.core.plan.NextMove;
+import dev.trimtab.core.plan.OfferedFailover;
 import dev.trimtab.core.plan.Plan;
 import dev.trimtab.core.plan.Situation;
 import dev.trimtab.core.plan.TargetMemory;
@@ -106,23 +108,34 @@ public final class Reconciler {
     public static Candidate propose(NameState known, StepInput input) {
         // A new plan must not build on an outdated one.
         NameState state = WaitingPlan.reviewed(known.upTo(input.now()), input);
-        Decider.Input asked = asked(state, input);
+        Decider.Input asked = asked(state, input, withOpenOffer(state, input));
         Decider.Outcome outcome = decideAlone(state, asked);
         return new Candidate(state, input, asked, outcome, originsToOpen(asked, outcome.situation()));
     }
 
     /** For a dry run; see {@link Decider#decideCommand}. */
     public static Decision decideCommand(Intervention command, NameState state, StepInput input) {
-        return Decider.decideCommand(command, asked(state.upTo(input.now()), input));
+        NameState present = state.upTo(input.now());
+        return Decider.decideCommand(command, asked(present, input, input.situation(present.memory())));
     }
 
-    private static Decider.Input asked(NameState state, StepInput input) {
+    /** Upholds a failover that waits for approval, or is approved and not written yet. */
+    private static Situation withOpenOffer(NameState state, StepInput input) {
+        Situation situation = input.situation(state.memory());
+
+        return state.decision()
+                .filter(last -> last.disposition() == Decision.Disposition.AWAIT_APPROVAL)
+                .or(() -> state.lastMove()
+                        .filter(last -> input.approved().isPresent()
+                                && input.approved().equals(last.wanted().map(Plan::digest))))
+                .filter(offer -> offer.move() == Move.ESCAPE)
+                .map(offer -> new OfferedFailover(offer.wanted().orElseThrow(), offer.verdicts()).upheldIn(situation))
+                .orElse(situation);
+    }
+
+    private static Decider.Input asked(NameState state, StepInput input, Situation situation) {
         return new Decider.Input(
-                input.situation(state.memory()),
-                state.memory().changes(),
-                context(state, input),
-                input.approved(),
-                input.fence());
+                situation, state.memory().changes(), context(state, input), input.approved(), input.fence());
     }
 
     private static Decider.Outcome decideAlone(NameState state, Decider.Input asked) {
@@ -391,6 +404,7 @@ public final class Reconciler {
         for (SortedMap<CdnId, Verdict> byCdn : input.verdicts().values()) {
             for (Verdict verdict : byCdn.values()) {
                 calm &= verdict.state() == Verdict.State.HEALTHY;
+                at = earlier(at, NewOutage.nextDeadline(candidate.asked().situation(), verdict));
             }
         }
         Instant more = after.publication()

@@ -137,6 +137,11 @@ public record Verdict(
         return median.isAfter(since) ? median : since;
     }
 
+    /** Whether agents have reported it. Forecasts and drills only assume their verdicts. */
+    public boolean reported() {
+        return !votes.isEmpty();
+    }
+
     /** Whether it is DEGRADED because it is slow. */
     public boolean slowOnly() {
         return state == State.DEGRADED

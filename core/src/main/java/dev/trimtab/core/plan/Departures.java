@@ -7,7 +7,6 @@ import dev.trimtab.core.intervention.Intervention;
 import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.name.Shares;
-import dev.trimtab.core.spec.DetectSpec;
 import dev.trimtab.core.spec.FailbackSpec;
 import java.time.Duration;
 import java.time.Instant;
@@ -189,7 +188,8 @@ final class Departures {
                         && TargetComparison.clearlyBetter(failing, other.verdict())
                         && originWaitsUntil(failing, other).isEmpty());
         Predicate<Target> unproven = other -> lacksProof(failing, other);
-        List<Target> order = flat(ranked(unproven.or(better))).toList();
+        List<List<CdnId>> groups = ranked(unproven.or(better));
+        List<Target> order = flat(groups).toList();
         List<Target> ready = order.stream()
                 .takeWhile(to -> awaitedEdge(failing, order, to).isEmpty())
                 .toList();
@@ -199,7 +199,12 @@ final class Departures {
         // With one answer, all users go to an edge even if it is too small, see Planner.overloaded.
         boolean toEdge = situation.oneAnswer() && ready.stream().anyMatch(takes.and(Target::edge));
         List<List<CdnId>> to = ranked(takes.and(other -> !(toEdge && other.sorryPage())));
-        return leave(from, from.heldBp(), to, () -> Optional.of(keeps + whyStay(from, awaited)));
+        Optional<String> reports = to.isEmpty() ? Optional.empty() : NewOutage.awaitedReports(from, groups.getFirst());
+        return leave(
+                from,
+                from.heldBp(),
+                reports.isPresent() ? List.of() : to,
+                () -> Optional.of(keeps + reports.orElseGet(() -> whyStay(from, awaited))));
     }
 
     /** The end of the sentence that begins with the share that a failing target keeps. */
@@ -264,10 +269,7 @@ final class Departures {
      * otherwise the order in which reports arrive would decide where users go.
      */
     private Optional<Target> awaitedEdge(Verdict failing, List<Target> order, Target to) {
-        DetectSpec detect = situation.name().detect();
-        boolean overdue =
-                situation.reached(failing.since().plus(detect.interval()).plus(detect.timeout()));
-        if (overdue && !waitsWithoutDeadline(failing, to)) {
+        if (situation.reached(NewOutage.allProbedAt(situation, failing)) && !waitsWithoutDeadline(failing, to)) {
             return Optional.empty();
         }
         return order.subList(0, order.indexOf(to)).stream()
@@ -458,12 +460,21 @@ final class Departures {
                 to -> !to.cdn().equals(full)
                         && !to.sorryPage()
                         && works.test(to)
+                        && !NewOutage.mayBeUnnoticedAt(to)
+                        && !sharesFaultOfOtherRegion(to)
                         && !(recovered == Recovered.RESTED && badDetour(target(full), to))
                         && situation.reached(mayReturnFrom(to))
                         && allowed.test(to),
                 to -> to.healthy()
                         && (to.in() || to.returning())
                         && SignalGate.errors(to).isEmpty());
+    }
+
+    /** Whether a CDN is down in another region, and may fail as often here. With intermittent errors, the verdicts differ by chance. */
+    private boolean sharesFaultOfOtherRegion(Target to) {
+        return situation.regions().stream()
+                .map(other -> situation.target(other, to.cdn()))
+                .anyMatch(there -> there.unhealthy() && TargetComparison.mayShareFault(there.verdict(), to.verdict()));
     }
 
     /** The failure ratio that users of a full target may get, so that it has room. Only drains ask for RESTED. */

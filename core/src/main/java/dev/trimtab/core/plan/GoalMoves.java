@@ -10,6 +10,7 @@ import dev.trimtab.core.plan.Planner.Refused;
 import dev.trimtab.core.spec.FailbackSpec;
 import dev.trimtab.core.spec.SafetyRuleSpec;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -69,8 +70,8 @@ final class GoalMoves {
 
     /** The goal within these rules, without the targets that get no users for now. */
     private GoalShares reachable(List<SafetyRuleSpec> rules) {
-        return !rules.isEmpty() || situation.allTargets().stream().anyMatch(GoalMoves::staysAway)
-                ? GoalShares.of(situation, removed.emptied(Refused.NOTHING), GoalMoves::staysAway, rules)
+        return !rules.isEmpty() || situation.allTargets().stream().anyMatch(GoalMoves::keepsShare)
+                ? GoalShares.of(situation, removed.emptied(Refused.NOTHING), GoalMoves::keepsShare, rules)
                 : goal();
     }
 
@@ -90,7 +91,7 @@ final class GoalMoves {
      * a rebalancing would move them again. Users who get errors, and those on the last day, take any room.
      */
     CapacityLimits cappedAtFinalShares(CapacityLimits room, List<Allocation.Users> leaving) {
-        CapacityLimits all = room;
+        List<Target> capped = new ArrayList<>();
         for (Allocation.Users users : leaving) {
             Target from = users.source(situation);
             if (!from.ending() || from.lastDayBegun() || !from.healthy() || situation.oneAnswer()) {
@@ -101,12 +102,17 @@ final class GoalMoves {
                     .flatMap(List::stream)
                     .map(cdn -> situation.target(users.region(), cdn))
                     .toList();
-            for (Target to : first) {
-                if (!limits.of(to).isEmpty() && first.stream().anyMatch(GoalMoves::takesAnyShare)) {
-                    all = all.and(
-                            to, "final share", to.shareIn(reachable(List.of()).plan()));
-                }
+            if (first.stream().anyMatch(GoalMoves::takesAnyShare)) {
+                first.stream().filter(to -> !limits.of(to).isEmpty()).forEach(capped::add);
             }
+        }
+        if (capped.isEmpty()) {
+            return room;
+        }
+        Plan end = reachable(List.of()).plan();
+        CapacityLimits all = room;
+        for (Target to : capped) {
+            all = all.and(to, "final share", to.shareIn(end));
         }
         return all;
     }
@@ -292,10 +298,17 @@ final class GoalMoves {
                 });
     }
 
-    /** Whether a working target is below its share, and gets no users for now. The others divide its users by weight. */
-    private static boolean staysAway(Target target) {
+    /**
+     * Whether a target keeps its share for now: it works but gets no more users, or it fails and its failover waits. The others
+     * divide the rest by weight.
+     */
+    private static boolean keepsShare(Target target) {
         if (target.leaving()) {
-            return false;
+            return !target.drained()
+                    && target.heldBp() > 0
+                    && Planner.Failover.of(target.situation(), target.region(), target.cdn())
+                            .stays()
+                            .isPresent();
         }
         return stoppedByRule(target)
                 || (target.heldBp() < target.configuredBp()
@@ -449,7 +462,7 @@ final class GoalMoves {
 
     /** The largest share of a target without a return. A standby takes the users of an origin in steps. */
     private int mayGain(Target to) {
-        if (!to.in() || !to.healthy() || signal(to).isPresent()) {
+        if (!to.in() || !to.healthy() || signal(to).isPresent() || NewOutage.leavesUnproven(to)) {
             return 0;
         }
         if (to.weight() == 0) {
@@ -699,7 +712,7 @@ final class GoalMoves {
 
     /** Whether a target is below the share that it gets while others without users wait for their return. */
     boolean belowReachableShare(Target target) {
-        Predicate<Target> waits = other -> other.heldBp() == 0 && staysAway(other);
+        Predicate<Target> waits = other -> other.heldBp() == 0 && keepsShare(other);
         return situation.probed(target.region()).anyMatch(waits)
                 && target.heldBp() + ROUNDING_BP
                         < target.shareIn(GoalShares.of(situation, removed.emptied(Refused.NOTHING), waits, List.of())

@@ -29,11 +29,11 @@ import java.util.stream.Collectors;
 record GoalShares(Situation situation, Plan plan, boolean limited, boolean enough) {
     /**
      * @param base the published shares
-     * @param staysAway targets that keep their shares, although they work
+     * @param keepsShare targets whose shares do not change
      * @param rules whose limits apply in regions with a fault or a drain
      */
-    static GoalShares of(Situation situation, Plan base, Predicate<Target> staysAway, List<SafetyRuleSpec> rules) {
-        Predicate<Target> away = staysAway.or(GoalShares::returnsLate).or(GoalShares::awaitsHoldDown);
+    static GoalShares of(Situation situation, Plan base, Predicate<Target> keepsShare, List<SafetyRuleSpec> rules) {
+        Predicate<Target> away = keepsShare.or(GoalShares::returnsLate).or(GoalShares::awaitsHoldDown);
         GoalShares repaired = repaired(situation, base);
         // A working CDN that ends does not count as a fault of its region if the others can replace it.
         Set<RegionId> sound = situation.regions().stream()
@@ -51,7 +51,7 @@ record GoalShares(Situation situation, Plan plan, boolean limited, boolean enoug
         sound.forEach(region -> start.put(region, repaired.plan.in(region)));
         Situation present = situation.assuming(target -> !fails(target), away.negate());
         Set<TargetStates.Key> kept = situation.allTargets().stream()
-                .filter(staysAway)
+                .filter(keepsShare)
                 .map(Target::key)
                 .collect(Collectors.toSet());
         Plan before = new Plan(base.name(), start);
@@ -177,10 +177,12 @@ record GoalShares(Situation situation, Plan plan, boolean limited, boolean enoug
             if (to.isEmpty() || situation.pinned(region)) {
                 continue;
             }
-            // The users of a sorry page and of a failing or drained target count as on their way.
+            // The users of a sorry page and of a failing or drained target count as on their way, unless they must
+            // stay.
             situation
                     .targets(region)
-                    .filter(target -> target.sorryPage() || target.leaving() || givesBack(target))
+                    .filter(target ->
+                            target.sorryPage() || (target.leaving() && !refused.refuses(target)) || givesBack(target))
                     .forEach(target -> keep.remove(target.cdn()));
             // An ending CDN keeps at most its own users, so that those of a failover return. An origin empties first.
             situation

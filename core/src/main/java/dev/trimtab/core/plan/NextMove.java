@@ -29,6 +29,7 @@ public final class NextMove {
             next.add(target.verdict().sameUseSince(), situation.name().ttl());
             next.add(target.verdict().sameUseSince(), ReturnConditions.WORSE_AFTER);
             next.add(target.verdict().sameUseSince(), next.failback.holdDownMax());
+            next.add(NewOutage.nextDeadline(situation, target.verdict()), Duration.ZERO);
             if (target.is(Verdict.State.UNKNOWN)) {
                 next.add(target.verdict().since(), ReturnConditions.GAP_MAX);
             }

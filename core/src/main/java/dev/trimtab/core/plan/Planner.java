@@ -368,6 +368,7 @@ public final class Planner {
                                     : ": no other target has capacity for it (")
                             + allocation.fullIn(region) + ")"
                             + (waits && moved > 0 ? ", and a part waits for a later DNS change" : ""));
+            NewOutage.roomAwaited(from).ifPresent(text -> note(region, text));
             if (waits) {
                 early.add(region);
             }

@@ -244,7 +244,11 @@ public record Situation(
         return gates.get(origin.cdn()) instanceof OriginGate.Opening
                 && probed(origin.region())
                         .filter(from -> from.heldBp() > 0)
-                        .anyMatch(from -> from.drained() || (automated && (from.unhealthy() || from.failsPartly())));
+                        .anyMatch(from -> from.drained()
+                                || (automated
+                                        && (from.unhealthy()
+                                                || from.failsPartly()
+                                                || TargetComparison.hasErrors(from.verdict()))));
     }
 
     /** A copy in which every target works and none is drained. */

@@ -167,7 +167,7 @@ public final class TargetComparison {
      * Whether the other target fails too, and chance may explain the difference. Of two that fail equally, one looks much worse
      * from time to time.
      */
-    private static boolean mayShareFault(Verdict from, Verdict to) {
+    static boolean mayShareFault(Verdict from, Verdict to) {
         Evidence taken = to.evidence();
         boolean failsToo = Stream.of(taken.last(), taken.present(), taken.window())
                 .anyMatch(probes -> probes.ratio() >= GAIN_MIN && probes.exceeds(taken.cleanLimit(), FAILS_TOO_ALPHA));
@@ -194,7 +194,7 @@ public final class TargetComparison {
     }
 
     /** Whether most of the present errors are in the last probes. The passed probes before them then prove nothing. */
-    private static boolean errorsBegin(Evidence evidence) {
+    static boolean errorsBegin(Evidence evidence) {
         return evidence.last().failed() > 1
                 && 2 * evidence.last().failed() > evidence.present().failed();
     }
@@ -239,6 +239,13 @@ public final class TargetComparison {
         double ratio = Math.max(present, evidence.window().ratio());
         boolean over = present < LARGE || new ProbeCounts(evidence.passedInARow(), 0).tailBelow(ratio) < CERTAINLY_OVER;
         return target.state().usable() && ratio >= MANY && !over;
+    }
+
+    /** Whether many of the present probes failed, and no more than the {@link Evidence#last} ones have passed since. */
+    static boolean errorsGoOn(Verdict target) {
+        Evidence evidence = target.evidence();
+        return evidence.present().ratio() >= LARGE
+                && evidence.passedInARow() <= evidence.last().probes();
     }
 
     /** Whether a target fails more often than normal, if only in one network. */

@@ -15,6 +15,10 @@ import java.time.Duration;
  */
 public record DetectSpec(
         Duration interval, Duration timeout, int fall, int rise, Duration window, int budget, int replicas) {
+
+    /** An agent sends at most this many suspicions per second. */
+    public static final int SUSPICIONS_PER_SECOND = 25;
+
     /** Every vantage probes every target. */
     public static final int ALL = 0;
 

@@ -12,6 +12,8 @@ import dev.trimtab.core.health.Verdict.State;
 import dev.trimtab.core.intervention.Intervention;
 import dev.trimtab.core.intervention.Interventions;
 import dev.trimtab.core.name.CdnId;
+import dev.trimtab.core.name.RegionId;
+import dev.trimtab.core.spec.Automation;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -149,6 +151,61 @@ class NoProvenDestinationTest {
         bench.says(A, State.UNHEALTHY, 1);
         bench.after(Duration.ofSeconds(20));
         assertThat(bench.share(C)).isEqualTo(7_000);
+    }
+
+    @Test
+    void a_standby_that_is_proven_first_waits_two_seconds_for_an_edge_in_use() {
+        onlyAStandbyIsProven();
+        assertThat(bench.share(A)).isEqualTo(7_000);
+        assertThat(bench.reasons).contains("a keeps 70 % until 2026-11-25T10:00:02Z: agents are still probing b");
+
+        bench.now = bench.now.plusSeconds(2);
+        bench.round();
+        assertThat(bench.share(C)).isEqualTo(7_000);
+    }
+
+    @Test
+    void no_rebalancing_brings_users_to_the_edge_that_a_failover_found_unproven() {
+        onlyAStandbyIsProven();
+        bench.after(MOMENT);
+        bench.round();
+        assertThat(bench.share(C)).isEqualTo(7_000);
+
+        passed(B, 2);
+        bench.round();
+        assertThat(bench.share(B)).isEqualTo(10_000);
+    }
+
+    @Test
+    void an_offered_failover_is_upheld_only_while_its_destination_works() {
+        bench.round();
+        bench.name.automation(Automation.RECOMMEND);
+        bench.says(A, State.UNHEALTHY, 1);
+        OfferedFailover offer = new OfferedFailover(
+                bench.offered().wanted().orElseThrow(),
+                new TreeMap<>(Map.of(RegionId.DEFAULT, new TreeMap<>(bench.verdicts.get(RegionId.DEFAULT)))));
+
+        bench.says(A, State.DEGRADED, 0.5);
+        assertThat(offer.upheldIn(bench.situation())
+                        .verdict(RegionId.DEFAULT, A)
+                        .state())
+                .isEqualTo(State.UNHEALTHY);
+
+        bench.says(B, State.HEALTHY, 0.3);
+        assertThat(offer.upheldIn(bench.situation())
+                        .verdict(RegionId.DEFAULT, A)
+                        .state())
+                .isEqualTo(State.DEGRADED);
+    }
+
+    private void onlyAStandbyIsProven() {
+        bench.edge(C, 0);
+        bench.says(C, State.HEALTHY, 0);
+        bench.round();
+        bench.reportedDown(RegionId.DEFAULT, A);
+        passed(B, 1);
+        passed(C, 2);
+        bench.round();
     }
 
     private void onlyTheOriginIsProven() {

@@ -5,16 +5,23 @@ import dev.trimtab.builder.NameSpecBuilder;
 import dev.trimtab.builder.SpecBuilder;
 import dev.trimtab.builder.Specs;
 import dev.trimtab.core.health.Attribution;
+import dev.trimtab.core.health.CheckHealth;
 import dev.trimtab.core.health.Evidence;
+import dev.trimtab.core.health.HealthState;
 import dev.trimtab.core.health.ProbeCounts;
 import dev.trimtab.core.health.RecoveryProof;
 import dev.trimtab.core.health.Verdict;
+import dev.trimtab.core.health.Vote;
 import dev.trimtab.core.intervention.Interventions;
 import dev.trimtab.core.name.CdnId;
+import dev.trimtab.core.name.Network;
+import dev.trimtab.core.name.ProbeId;
 import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.name.Shares;
 import dev.trimtab.core.name.SteeredName;
 import dev.trimtab.core.name.TargetId;
+import dev.trimtab.core.name.VantageId;
+import dev.trimtab.core.observe.CheckId;
 import dev.trimtab.core.observe.LoadSignals;
 import dev.trimtab.core.observe.Reading;
 import dev.trimtab.core.observe.SignalState;
@@ -22,6 +29,7 @@ import dev.trimtab.core.safety.Decider;
 import dev.trimtab.core.safety.Decision;
 import dev.trimtab.core.safety.RecentFailovers;
 import dev.trimtab.core.safety.SafetyContext;
+import dev.trimtab.core.spec.AddressFamily;
 import dev.trimtab.core.spec.CdnKind;
 import dev.trimtab.core.spec.CdnSpec;
 import dev.trimtab.core.spec.NameSpec;
@@ -172,6 +180,33 @@ final class PlanBench {
                                 evidence,
                                 RecoveryProof.ASSUMED,
                                 old != null && old.state().usable() == state.usable() ? old.sameUseSince() : now));
+    }
+
+    /** An outage that an agent has just reported. Other verdicts here have no votes, like assumed ones. */
+    void reportedDown(RegionId region, CdnId cdn) {
+        says(region, cdn, Verdict.State.UNHEALTHY, 1);
+        Verdict down = verdicts.get(region).get(cdn);
+        Vote vote = new Vote(
+                new VantageId("v1"),
+                new Network(64_500),
+                new CheckId(down.target(), nameSpec().hosts().getFirst(), new ProbeId("page"), AddressFamily.V4),
+                new CheckHealth(HealthState.UNHEALTHY, now, Optional.empty(), "down", false));
+        verdicts.get(region)
+                .put(
+                        cdn,
+                        new Verdict(
+                                down.target(),
+                                region,
+                                down.state(),
+                                now,
+                                down.cause(),
+                                3,
+                                3,
+                                List.of(vote),
+                                down.reason(),
+                                down.attribution(),
+                                down.evidence(),
+                                down.proof()));
     }
 
     /** Proof that a CDN works since others failed; assumed for verdicts that a test sets. */
