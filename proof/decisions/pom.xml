@@ -17,6 +17,8 @@
     <dependency><groupId>dev.trimtab</groupId><artifactId>trimtab-operations</artifactId></dependency>
     <dependency><groupId>dev.trimtab</groupId><artifactId>trimtab-config</artifactId></dependency>
     <dependency><groupId>dev.trimtab</groupId><artifactId>trimtab-sim</artifactId></dependency>
+    <!-- Schedules the probes. -->
+    <dependency><groupId>dev.trimtab</groupId><artifactId>trimtab-agent</artifactId></dependency>
     <!-- Says what each type of DNS provider can hold. -->
     <dependency><groupId>dev.trimtab</groupId><artifactId>trimtab-provider</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>

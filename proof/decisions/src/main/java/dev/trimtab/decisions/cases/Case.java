@@ -41,7 +41,8 @@ public record Case(Configuration configuration, List<Change> changes, List<CaseE
             texts.add(ConfigurationText.of(present, signals));
         }
         all.sort(Comparator.comparingLong(CaseEvent::t));
-        return new Request(texts, all, configuration.settings().interval(), end, seed);
+        Settings settings = configuration.settings();
+        return new Request(texts, all, settings.interval(), end, seed, settings.scheduled(), settings.timeouts());
     }
 
     /** A change of {@code trimtab.yaml} at second {@code t}. */

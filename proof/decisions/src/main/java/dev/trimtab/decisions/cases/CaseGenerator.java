@@ -73,7 +73,12 @@ public final class CaseGenerator {
 
     private static Settings probed(Settings settings, long seed) {
         SeededRandom random = SeededRandom.of(seed, "probes");
-        return settings.with("networks", random.pick(List.of(3, 3, 3, 3, 3, 3, 4, 6)))
+        SeededRandom timing = SeededRandom.of(seed, "timing");
+        // Only some cases, because they need many more rounds.
+        boolean scheduled = timing.chance(0.15);
+        return settings.with("scheduled", scheduled)
+                .with("timeouts", scheduled && timing.chance(0.4))
+                .with("networks", random.pick(List.of(3, 3, 3, 3, 3, 3, 4, 6)))
                 .with("probes", random.pick(List.of(1, 1, 1, 1, 2, 3)));
     }
 
@@ -201,6 +206,7 @@ public final class CaseGenerator {
         lateWrites();
         signals();
         endOfContract();
+        blindness();
         long end = busy + configuration.settings().settles() + 600;
         if (configuration.settings().failback().equals("window")) {
             end = Math.max(end, 60L * configuration.settings().windowTo());
@@ -363,6 +369,17 @@ public final class CaseGenerator {
     private void endOfContract() {
         SeededRandom contracts = SeededRandom.of(seed, "contracts");
         change(contracts.chance(0.08), new Change.Ending(contracts.between(0, busy), contracts.pick(edges())));
+    }
+
+    /** Not beside silent vantages: the rules know quorums only of whole regions. */
+    private void blindness() {
+        SeededRandom blind = SeededRandom.of(seed, "blindness");
+        if (blind.chance(0.15) && events.stream().noneMatch(CaseEvent.Silence.class::isInstance)) {
+            String edge = blind.pick(edges());
+            int from = blind.between(0, busy / 2);
+            events.add(new CaseEvent.Blind(from, edge, true));
+            events.add(new CaseEvent.Blind(blind.between(from + SHORTEST, busy), edge, false));
+        }
     }
 
     private List<String> edges() {

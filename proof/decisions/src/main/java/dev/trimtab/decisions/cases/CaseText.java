@@ -33,6 +33,7 @@ import java.util.stream.Collectors;
  * <p>{@code settings default networks=5 probes=2} changes {@link Settings}. {@code only=page2} at the end of a fault limits it to
  * one probe, and {@code only=network} to the first network of a region. {@code atMost=80%} at a CDN adds a custom safety rule for
  * its share. {@code signal a 10%} and {@code signal a unknown} set the errors that users report, and {@code ending a} ends a contract.
+ * From {@code blind a} until {@code seen a}, the first network of each region cannot probe a CDN.
  */
 public final class CaseText {
     private static final Pattern TIME = Pattern.compile("(?:(\\d+)h)?(?:(\\d+)m)?(?:(\\d+)s)?");
@@ -136,6 +137,8 @@ public final class CaseText {
                 events.add(new CaseEvent.Slow(t, word.apply(1), percent(word.apply(2)) / 100.0, places(word.apply(3))));
             case "silent" -> events.add(new CaseEvent.Silence(t, vantages(word.apply(1)), true));
             case "heard" -> events.add(new CaseEvent.Silence(t, vantages(word.apply(1)), false));
+            case "blind" -> events.add(new CaseEvent.Blind(t, word.apply(1), true));
+            case "seen" -> events.add(new CaseEvent.Blind(t, word.apply(1), false));
             case "demand" -> events.add(new CaseEvent.Demand(t, percent(word.apply(1)) / 100.0));
             case "signal" ->
                 events.add(new CaseEvent.Signal(
@@ -287,6 +290,7 @@ public final class CaseText {
             case CaseEvent.Slow slow ->
                 "slow " + slow.target() + " " + percent(slow.times()) + " " + places(slow.regions());
             case CaseEvent.Silence silence -> (silence.on() ? "silent " : "heard ") + places(silence.vantages());
+            case CaseEvent.Blind blind -> (blind.on() ? "blind " : "seen ") + blind.target();
             case CaseEvent.Demand demand -> "demand " + percent(demand.times());
             case CaseEvent.Signal signal ->
                 "signal " + signal.target() + " " + (signal.errors() == null ? UNKNOWN : percent(signal.errors()));

@@ -15,6 +15,8 @@ import java.util.stream.IntStream;
  * @param windowTo the minute in which it closes
  * @param networks vantages in each region, each in a network of its own
  * @param probes how many pages are probed
+ * @param scheduled whether the product's scheduler starts the probes; otherwise all run at the same second
+ * @param timeouts whether scheduled probes that fail get no answer instead of an error
  */
 public record Settings(
         int interval,
@@ -31,14 +33,16 @@ public record Settings(
         int windowFrom,
         int windowTo,
         int networks,
-        int probes) {
+        int probes,
+        boolean scheduled,
+        boolean timeouts) {
     /** The product's defaults, with a shorter {@code holdDownMax}, so that a case has an end. */
     public static final Settings DEFAULT =
-            new Settings(10, 30, 1_200, 2_400, 1, 10, 300, 10, 18, "auto", "auto", 0, 0, 3, 1);
+            new Settings(10, 30, 1_200, 2_400, 1, 10, 300, 10, 18, "auto", "auto", 0, 0, 3, 1, false, false);
 
     /** Short pauses: many returns within an hour. */
     public static final Settings FAST =
-            new Settings(10, 30, 120, 480, 5, 20, 30, 20, 1_000, "auto", "auto", 0, 0, 3, 1);
+            new Settings(10, 30, 120, 480, 5, 20, 30, 20, 1_000, "auto", "auto", 0, 0, 3, 1, false, false);
 
     private static final ObjectMapper JSON = new ObjectMapper();
 

@@ -38,7 +38,8 @@ final class Comparisons {
     /** One of the {@link #possible} comparisons for some cases, none for others. */
     static List<Rule> chosen(Case played) {
         SeededRandom random = SeededRandom.of(played.seed(), "comparison");
-        return random.chance(0.4) ? List.of(random.pick(possible(played))) : List.of();
+        boolean quick = !played.configuration().settings().scheduled();
+        return quick && random.chance(0.4) ? List.of(random.pick(possible(played))) : List.of();
     }
 
     void compare(Rule rule) {

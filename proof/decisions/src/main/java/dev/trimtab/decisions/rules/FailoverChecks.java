@@ -81,7 +81,7 @@ final class FailoverChecks implements Check {
 
     private void leaves(Situation now, String region, String cdn, Findings findings) {
         boolean dead = now.share(region, cdn) >= VISIBLE_BP && now.dead(region, cdn, 0) && now.mayFailOver(region);
-        if (!dead || OperatorChecks.removedMayStay(now, cdn)) {
+        if (!dead || OperatorChecks.removedMayStay(now, cdn) || now.removedTakeAllRoom(region)) {
             List.of(Rule.PROMPT, Rule.STUCK, Rule.FEW_ERRORS)
                     .forEach(rule -> timer.restart(new Place(rule, region, cdn)));
             return;
@@ -175,7 +175,9 @@ final class FailoverChecks implements Check {
 
     private static void gains(Situation now, String region, String cdn, Findings findings) {
         int gained = now.gained(region, cdn);
-        boolean seenDead = (now.dead(region, cdn, 30) && now.quorum(region, 60)) || now.lastSeenDead(region, cdn);
+        boolean seenDead = (now.dead(region, cdn, 30) && now.quorum(region, 60))
+                || diedHereAndElsewhere(now, region, cdn)
+                || now.lastSeenDead(region, cdn);
         boolean dead = seenDead && !bestLeft(now, region, cdn);
         if (gained >= 10 && !now.pinned(region) && now.gated(cdn) && !now.gateOpen(cdn)) {
             findings.add(Rule.GATE, at(now, region, cdn + " gets " + percent(gained) + " behind its closed gate"));
@@ -189,6 +191,18 @@ final class FailoverChecks implements Check {
             String seen = (dead ? "dead " : "drained ") + cdn + " gets " + percent(gained) + " more";
             findings.add(Rule.GAINS, at(now, region, seen));
         }
+    }
+
+    /** However new an outage is, the controller knows of it when users of another region leave because of it. */
+    private static boolean diedHereAndElsewhere(Situation now, String region, String cdn) {
+        return now.dead(region, cdn, 0)
+                && !now.anyDrained(region)
+                && now.quorum(region, 60)
+                && now.regions().stream()
+                        .anyMatch(other -> now.dead(other, cdn, 0)
+                                && !now.dead(other, cdn, now.settings().interval())
+                                && now.gained(other, cdn) <= -PORTION_BP
+                                && !now.pinned(other));
     }
 
     /**
@@ -210,7 +224,7 @@ final class FailoverChecks implements Check {
                                 ? writeNeeded
                                 : somePage
                                         && (now.drained(region, from, 0)
-                                                || recoveredUnseen(now, region, from)
+                                                || now.faultJustEnded(region, from)
                                                 || now.isSorryPage(from)
                                                 || now.servesWhatFails(region, cdn, from)
                                                 || (now.failAlike(region, cdn, from)

@@ -181,6 +181,8 @@ final class Situation {
                     health.put(place, old.next(old.failing(), slow.times(), event.t()));
                 });
             case CaseEvent.Silence silence -> silence(silence);
+            // The other networks still are a quorum, so users expect the same.
+            case CaseEvent.Blind blind -> {}
             case CaseEvent.Demand next -> {
                 demand = next.times();
                 demandChanged = true;
@@ -362,6 +364,13 @@ final class Situation {
     private Stream<CaseEvent.Fail> faultsOfPage(String region, String cdn, String page) {
         return faults(new Place(cdn, region))
                 .filter(fault -> List.of(CaseEvent.Fail.ALL, page).contains(fault.requests()));
+    }
+
+    /** Whether one of its faults has ended, and not every agent has probed it since. */
+    boolean faultJustEnded(String region, String cdn) {
+        return faults(new Place(cdn, region))
+                .anyMatch(fault ->
+                        fault.ratio() == 0 && t - fault.t() < settings().interval());
     }
 
     /** Whether every request for every page has failed for this many seconds. */
@@ -644,6 +653,23 @@ final class Situation {
                 .filter(Cdn::limited)
                 .map(one -> one.capacity() * (one.kind() == Cdn.Kind.ORIGIN ? 0.9 : 1))
                 .orElse(Double.MAX_VALUE);
+    }
+
+    /** Whether the users of removed CDNs, who go with any write, would fill all targets that work in a region. */
+    boolean removedTakeAllRoom(String region) {
+        double removed = shares.values().stream()
+                .flatMap(split -> split.keySet().stream())
+                .distinct()
+                .filter(cdn -> configuration.cdn(cdn).isEmpty())
+                .mapToDouble(cdn -> load(cdn, shares))
+                .sum();
+        return removed > 0
+                && removed
+                        >= configuration.cdns().stream()
+                                .map(Cdn::name)
+                                .filter(cdn -> !isSorryPage(cdn) && !dead(region, cdn, 0))
+                                .mapToDouble(cdn -> Math.max(0, limit(cdn) - load(cdn, shares)))
+                                .sum();
     }
 
     /** Whether the configured CDNs together can serve all users. */

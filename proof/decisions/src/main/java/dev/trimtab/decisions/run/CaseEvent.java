@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
     @JsonSubTypes.Type(value = CaseEvent.Fail.class, name = "fail"),
     @JsonSubTypes.Type(value = CaseEvent.Slow.class, name = "slow"),
     @JsonSubTypes.Type(value = CaseEvent.Silence.class, name = "silence"),
+    @JsonSubTypes.Type(value = CaseEvent.Blind.class, name = "blind"),
     @JsonSubTypes.Type(value = CaseEvent.Demand.class, name = "demand"),
     @JsonSubTypes.Type(value = CaseEvent.Signal.class, name = "signal"),
     @JsonSubTypes.Type(value = CaseEvent.Provider.class, name = "provider"),
@@ -79,6 +80,9 @@ public sealed interface CaseEvent {
 
     /** These vantages send no reports, or send them again. */
     record Silence(long t, List<String> vantages, boolean on) implements CaseEvent {}
+
+    /** The first vantage of each region cannot probe a CDN, or can again. */
+    record Blind(long t, String target, boolean on) implements CaseEvent {}
 
     /** The load signal reports this many times the usual demand. */
     record Demand(long t, double times) implements CaseEvent {}

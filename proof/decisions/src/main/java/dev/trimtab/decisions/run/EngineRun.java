@@ -10,9 +10,11 @@ import dev.trimtab.core.name.ProviderId;
 import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.name.Shares;
 import dev.trimtab.core.name.SteeredName;
+import dev.trimtab.core.name.VantageId;
 import dev.trimtab.core.observe.LoadSignals;
 import dev.trimtab.core.observe.ProbeResult;
 import dev.trimtab.core.observe.Reading;
+import dev.trimtab.core.observe.Report;
 import dev.trimtab.core.port.BypassGate;
 import dev.trimtab.core.safety.Decision;
 import dev.trimtab.core.spec.NameSpec;
@@ -20,11 +22,13 @@ import dev.trimtab.core.spec.ProviderSpec;
 import dev.trimtab.core.spec.Spec;
 import dev.trimtab.core.status.NameView;
 import dev.trimtab.core.status.RoundView;
+import dev.trimtab.link.message.Check;
 import dev.trimtab.operations.whatif.DryRun;
 import dev.trimtab.provider.ProviderTypes;
 import dev.trimtab.sim.world.SimController;
 import dev.trimtab.sim.world.SimProvider.CallResult;
 import dev.trimtab.sim.world.SimWorld;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -41,7 +45,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Runs one controller through a {@link Request} in virtual time. Of this module, only this class and {@link Agents} know
+ * Runs one controller through a {@link Request} in virtual time. Only this package knows
  * the types of {@code core}: when the engine changes, nothing else has to follow.
  */
 public final class EngineRun {
@@ -51,13 +55,25 @@ public final class EngineRun {
     /** Seconds without events before second 0, because faults usually hit an installation that has run for a while. */
     private static final int SETTLING = 600;
 
+    /** Reports that arrive within this time share a round. */
+    private static final Duration ROUND_TAKES = Duration.ofMillis(20);
+
     private final Request request;
     private final List<Spec> configurations = new ArrayList<>();
     private final SteeredName name;
     private final SimWorld world;
     private final Set<String> openGates = new HashSet<>();
     private final Map<String, Reading> errors = new HashMap<>();
-    private final Agents agents;
+    private final Faults faults;
+    private final Set<VantageId> silent = new HashSet<>();
+    private final Deque<CaseEvent> coming;
+
+    /** Without an assignment, it is only the clock. */
+    private final ScheduledAgents scheduled =
+            new ScheduledAgents(START.minusSeconds(SETTLING), this::probe, this::urgent);
+
+    private boolean roundDue;
+    private long newsAt = -SETTLING;
     private SimController controller;
     private boolean gatesRefuse;
     private double demandTimes = 1;
@@ -79,7 +95,8 @@ public final class EngineRun {
         request.configurations().forEach(yaml -> configurations.add(read(yaml)));
         this.spec = configurations.getFirst();
         this.name = spec.names().firstKey();
-        this.agents = new Agents(request.seed(), openGates);
+        this.faults = new Faults(request, openGates);
+        this.coming = new ArrayDeque<>(request.events());
         Map<ProviderId, ProviderSpec> providers = spec.providers();
         this.world = new SimWorld(
                 providers.keySet(),
@@ -104,7 +121,7 @@ public final class EngineRun {
     }
 
     private Instant now() {
-        return START.plusSeconds(second);
+        return scheduled.now();
     }
 
     private BypassGate gate() {
@@ -120,19 +137,58 @@ public final class EngineRun {
         };
     }
 
+    public Trace run() {
+        if (request.scheduled()) {
+            runScheduled();
+        } else {
+            runInLockStep();
+        }
+        return trace;
+    }
+
+    /** A round follows each urgent report. Regular reports come every second after news, and otherwise every five, to save time. */
+    private void runScheduled() {
+        scheduled.assign(spec);
+        while (second < request.end()) {
+            if (applyDueEvents()) {
+                scheduled.assign(spec);
+                scheduled.silence(silent);
+                newsAt = second;
+            }
+            if (second - newsAt <= 2 || second % 5 == 0) {
+                round(scheduled.reports());
+            }
+            nextSecond();
+        }
+    }
+
+    private ProbeResult probe(VantageId vantage, Check check, ProbeResult.Turn turn) {
+        ProbeResult result = faults.result(
+                spec, check.id(), Objects.requireNonNull(spec.vantages().get(vantage)), turn, now().toEpochMilli());
+        return request.timeouts() ? Faults.timedOut(result, check.detect().timeout()) : result;
+    }
+
+    private void urgent(Report report) {
+        controller.feed().receive(report, now());
+        newsAt = second;
+        if (!roundDue) {
+            roundDue = true;
+            scheduled.after(ROUND_TAKES, () -> {
+                roundDue = false;
+                round(List.of());
+            });
+        }
+    }
+
     /**
      * Agents probe once per interval. After a failure, all of them probe again a second later, as real agents do after a
      * suspicion. Rounds follow each probe and each event, and at least every five seconds, so that the lease lasts.
      */
-    public Trace run() {
-        Deque<CaseEvent> coming = new ArrayDeque<>(request.events());
+    private void runInLockStep() {
+        LockStepAgents agents = new LockStepAgents(faults);
         boolean suspicion = false;
-        for (; second < request.end(); second++) {
-            boolean news = false;
-            while (!coming.isEmpty() && coming.element().t() <= second) {
-                happen(coming.remove());
-                news = true;
-            }
+        while (second < request.end()) {
+            boolean news = applyDueEvents();
             long phase = Math.floorMod(second, (long) request.interval());
             if (phase == 0) {
                 suspicion = agents.probe(spec, ProbeResult.Turn.INTERVAL, second);
@@ -140,18 +196,38 @@ public final class EngineRun {
                 agents.probe(spec, ProbeResult.Turn.SUSPICION, second);
             }
             if (news || phase <= 2 || phase % 5 == 0) {
-                agents.reports(second).forEach(report -> controller.feed().receive(report, now()));
-                record(controller.compete(now()));
+                round(agents.reports(second, silent));
             }
+            nextSecond();
         }
-        return trace;
+    }
+
+    private void nextSecond() {
+        scheduled.runUntil(START.plusSeconds(second + 1));
+        second++;
+    }
+
+    private void round(List<Report> reports) {
+        reports.forEach(report -> controller.feed().receive(report, now()));
+        record(controller.compete(now()));
+    }
+
+    /** Returns whether there were any. */
+    private boolean applyDueEvents() {
+        int before = coming.size();
+        while (!coming.isEmpty() && coming.element().t() <= second) {
+            happen(coming.remove());
+        }
+        return coming.size() < before;
     }
 
     private void happen(CaseEvent event) {
         switch (event) {
-            case CaseEvent.Fail fault -> agents.fail(fault, spec);
-            case CaseEvent.Slow fault -> agents.slow(fault, spec);
-            case CaseEvent.Silence silence -> agents.silence(silence.vantages(), silence.on());
+            case CaseEvent.Fail fault -> faults.fail(fault, spec);
+            case CaseEvent.Slow fault -> faults.slow(fault, spec);
+            case CaseEvent.Blind fault -> faults.blind(fault);
+            case CaseEvent.Silence silence ->
+                silence.vantages().stream().map(VantageId::new).forEach(silence.on() ? silent::add : silent::remove);
             case CaseEvent.Demand demand -> {
                 demandTimes = demand.times();
                 sendSignals();

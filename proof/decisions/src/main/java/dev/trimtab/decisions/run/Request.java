@@ -11,5 +11,14 @@ import java.util.List;
  * @param interval seconds between two probes
  * @param end the last second
  * @param seed decides which probes fail when only a part of them does
+ * @param scheduled whether {@link ScheduledAgents} probe instead of {@link LockStepAgents}
+ * @param timeouts whether their failing probes get no answer instead of an error
  */
-public record Request(List<String> configurations, List<CaseEvent> events, int interval, long end, long seed) {}
+public record Request(
+        List<String> configurations,
+        List<CaseEvent> events,
+        int interval,
+        long end,
+        long seed,
+        boolean scheduled,
+        boolean timeouts) {}

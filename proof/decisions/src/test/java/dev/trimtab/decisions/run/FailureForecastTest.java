@@ -1,4 +1,4 @@
-package dev.trimtab.controller;
+package dev.trimtab.decisions.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -6,7 +6,8 @@ import dev.trimtab.core.event.Event;
 import dev.trimtab.core.intervention.Intervention;
 import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.Shares;
-import dev.trimtab.operations.status.RoundProblems;
+import dev.trimtab.operations.status.BlockedFailover;
+import dev.trimtab.operations.status.Impacts;
 import dev.trimtab.operations.whatif.FailureForecast;
 import java.time.Duration;
 import java.time.Instant;
@@ -69,7 +70,7 @@ class FailureForecastTest {
         assertThat(forecast.destinations().getOrDefault(B, 0))
                 .isEqualTo((after.of(B) - before.of(B)) * Shares.WHOLE / before.of(A));
         assertThat(forecast.obstacles())
-                .containsExactlyInAnyOrderElementsOf(RoundProblems.blocked(all.view()).stream()
+                .containsExactlyInAnyOrderElementsOf(BlockedFailover.of(all.view(), new Impacts(all.view())).stream()
                         .map(blocked -> blocked.blocker().why() + ".")
                         .toList());
         return forecast;
@@ -78,7 +79,7 @@ class FailureForecastTest {
     @Test
     void the_users_of_a_healthy_pair_all_move_in_time() {
         VirtualInstallation all = installation("auto", "100%");
-        Instant failed = all.now;
+        Instant failed = all.now();
 
         FailureForecast forecast = cameTrue(all);
 
@@ -98,7 +99,8 @@ class FailureForecastTest {
                         "f1",
                         Optional.empty(),
                         Intervention.Freeze.Scope.EVERYTHING,
-                        new Intervention.Claim("ada", "release", all.now, all.now.plusSeconds(600), new TreeSet<>())));
+                        new Intervention.Claim(
+                                "ada", "release", all.now(), all.now().plusSeconds(600), new TreeSet<>())));
         all.run(Duration.ofSeconds(1));
 
         FailureForecast forecast = cameTrue(all);

@@ -1,6 +1,6 @@
-package dev.trimtab.controller;
+package dev.trimtab.decisions.run;
 
-import static dev.trimtab.controller.VirtualInstallation.WWW;
+import static dev.trimtab.decisions.run.VirtualInstallation.WWW;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimtab.core.health.Verdict;
@@ -41,7 +41,7 @@ class ProvenDestinationTest {
     private static void bothEdgesFail(int offset) {
         VirtualInstallation all = installation(3, offset);
         all.reportsHeldUp = offset % 2 == 0;
-        Instant begins = all.now;
+        Instant begins = all.now();
         Instant ends = begins.plusSeconds(10);
         all.world = (vantage, cdn, at) -> !at.isBefore(begins) && at.isBefore(ends);
         all.run(Duration.ofSeconds(40));
@@ -62,7 +62,7 @@ class ProvenDestinationTest {
 
     private static void oneEdgeFails(int offset) {
         VirtualInstallation all = installation(3, offset);
-        Instant begins = all.now;
+        Instant begins = all.now();
         all.world = (vantage, cdn, at) -> cdn.equals("edge-a") && !at.isBefore(begins);
         all.run(Duration.ofSeconds(20));
         assertThat(all.served).as("offset %s", offset).hasSize(2);
@@ -76,7 +76,7 @@ class ProvenDestinationTest {
     @Test
     void the_decision_waits_for_the_slower_of_two_vantages() {
         VirtualInstallation all = installation(2, 7);
-        Instant begins = all.now;
+        Instant begins = all.now();
         all.world = new VirtualInstallation.World() {
             @Override
             public boolean fails(String vantage, String cdn, Instant at) {
@@ -99,7 +99,7 @@ class ProvenDestinationTest {
     @Test
     void a_vantage_without_a_result_for_the_other_edge_does_not_prove_that_it_works() {
         VirtualInstallation all = installation(2, 7);
-        Instant begins = all.now;
+        Instant begins = all.now();
         all.world = new VirtualInstallation.World() {
             @Override
             public boolean fails(String vantage, String cdn, Instant at) {

@@ -1,4 +1,4 @@
-package dev.trimtab.controller;
+package dev.trimtab.decisions.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -8,7 +8,8 @@ import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.name.VantageId;
 import dev.trimtab.link.message.Assignments;
 import dev.trimtab.operations.status.ActiveProblem;
-import dev.trimtab.operations.status.RoundProblems;
+import dev.trimtab.operations.status.ActiveProblems;
+import dev.trimtab.operations.status.Impacts;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -23,7 +24,7 @@ class SilentTeamTest {
     void the_name_lacks_a_quorum_so_dns_stays_and_status_says_it() {
         VirtualInstallation all = withSilentTeam(3);
         assertThat(verdicts(all)).containsExactly(Verdict.State.UNKNOWN, Verdict.State.UNKNOWN);
-        assertThat(RoundProblems.of(all.view(), List.of(), all.now))
+        assertThat(ActiveProblems.of(all.view(), new Impacts(all.view()), List.of(), all.now()))
                 .filteredOn(problem -> problem.type() == ActiveProblem.Type.BLIND)
                 .singleElement()
                 .satisfies(problem -> {
