@@ -48,6 +48,9 @@ final class DecisionRules {
     /** The shares before the newest counted change of a name, as long as DNS has answered no others. */
     private final Map<SteeredName, Plan> stillServed = new HashMap<>();
 
+    /** What DNS answered after the last round of any controller. */
+    private final Map<SteeredName, Plan> servedBefore = new HashMap<>();
+
     DecisionRules(SimulatedWorld world, Consumer<String> broken) {
         this.world = world;
         this.broken = broken;
@@ -72,6 +75,9 @@ final class DecisionRules {
     void remember(SimulatedController controller, RoundView round) {
         stillServed.values().removeIf(plan -> !served(plan));
         round.names()
+                .keySet()
+                .forEach(id -> world.invariants().servedPlan(id).ifPresent(plan -> servedBefore.put(id, plan)));
+        round.names()
                 .forEach((id, name) ->
                         name.publication().ifPresent(now -> published.put(controller.id() + " " + id, now.plan())));
     }
@@ -87,9 +93,12 @@ final class DecisionRules {
         perHour(name);
         Plan wanted = decision.wanted().orElseThrow();
         SteeredName id = name.spec().name();
-        // The last plan may have been withdrawn in the same round.
+        // The last plan may have been withdrawn in the same round, and the new one written already.
         Optional<Plan> before = decision.current()
-                .filter(this::served)
+                .filter(from -> served(from)
+                        || Optional.ofNullable(servedBefore.get(id))
+                                .filter(from::roundsTo)
+                                .isPresent())
                 .or(() -> Optional.ofNullable(published.get(controller.id() + " " + id)))
                 .or(() -> world.invariants().servedPlan(id));
         if (decision.move() != Move.OPERATOR) {
