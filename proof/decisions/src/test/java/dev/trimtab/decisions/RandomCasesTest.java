@@ -19,7 +19,7 @@ class RandomCasesTest {
     }
 
     @Test
-    @Tag("decisions")
+    @Tag("random")
     void five_hundred_cases_break_no_rule() {
         breakNoRule(500);
     }
