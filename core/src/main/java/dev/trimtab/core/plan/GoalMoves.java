@@ -125,7 +125,8 @@ final class GoalMoves {
             return removed.leave(refused);
         }
         boolean returning = returning();
-        ToIntFunction<Target> most = to -> refused.refuses(to) || returning || pausesAfterReturn(to) ? 0 : mayGain(to);
+        ToIntFunction<Target> most = to ->
+                refused.refuses(to) || returning || pausesAfterReturn(to) || hasRoomFromFailover(to) ? 0 : mayGain(to);
         List<CapacityLimits.Limit> exceeded = limits.exceeded(same);
         // The usual case during an outage. It needs no goal, which is the costliest part of a decision.
         if (exceeded.isEmpty()
@@ -256,6 +257,17 @@ final class GoalMoves {
                 && situation.justReturned();
     }
 
+    /** Whether a limited CDN has just been left in another region. Its room is not refilled at once, because the outage may spread. */
+    private boolean hasRoomFromFailover(Target to) {
+        return to.edge()
+                && !limits.of(to).isEmpty()
+                && situation.regions().stream()
+                        .map(region -> situation.target(region, to.cdn()))
+                        .anyMatch(there -> there.unhealthy()
+                                && there.state() instanceof TargetState.Out out
+                                && !situation.reached(out.since().plus(Situation.MORE_AFTER)));
+    }
+
     /** Notes the targets in use that their health or their signals keep from getting more users. */
     private void noteWaits(Plan next) {
         situation.regions().stream()
@@ -265,6 +277,8 @@ final class GoalMoves {
                                 ? signal(to)
                                         .or(() -> Optional.of("a return has just taken a step")
                                                 .filter(any -> pausesAfterReturn(to) && !returning()))
+                                        .or(() -> Optional.of("it failed in another region less than 2 min ago")
+                                                .filter(any -> hasRoomFromFailover(to)))
                                 : Optional.of("it is degraded: " + to.verdict().reason()))
                         .filter(why -> to.shareIn(goal().plan()) > to.heldBp() + ROUNDING_BP)
                         .ifPresent(why -> notes.accept(to.region(), to + " gets no more users because " + why)));

@@ -97,7 +97,10 @@ public final class NextMove {
             left.cleanSince().ifPresent(since -> add(since, ReturnConditions.WORSE_AFTER));
         }
         switch (remembered.state()) {
-            case TargetState.Out out -> add(out.since(), Departures.JUST_LEFT);
+            case TargetState.Out out -> {
+                add(out.since(), Situation.MORE_AFTER);
+                add(out.since(), Departures.JUST_LEFT);
+            }
             case TargetState.Eased eased -> add(eased.steppedAt(), failback.stepEvery());
             case TargetState.Returning returning -> {
                 add(returning.steppedAt(), failback.stepEvery());

@@ -62,7 +62,7 @@ record RemovedCdns(Situation situation, CapacityLimits limits, BiConsumer<Region
 
         // Cold caches load an origin for some time. That is better than a CDN without capacity.
         Allocation direct = allocation.with(CapacityLimits.Use.DIRECT);
-        direct.force(direct.move(left), new TreeMap<>());
+        direct.force(direct.move(left.stream().map(this::workingEdgesFirst).toList()), new TreeMap<>());
         return direct.plan();
     }
 
@@ -81,6 +81,18 @@ record RemovedCdns(Situation situation, CapacityLimits limits, BiConsumer<Region
             Target to = situation.target(users.region(), cdn);
             return to.sorryPage() || to.mayStillFail();
         }));
+    }
+
+    /** Even with a cold cache, an edge loads a full origin less than direct users do. */
+    private Allocation.Users workingEdgesFirst(Allocation.Users users) {
+        Predicate<CdnId> workingEdge = cdn -> {
+            Target to = situation.target(users.region(), cdn);
+            return to.edge() && to.usable();
+        };
+        return users.toward(Stream.concat(
+                        Allocation.without(users.to(), workingEdge.negate()).stream(),
+                        Allocation.without(users.to(), workingEdge).stream())
+                .toList());
     }
 
     // ---- where they go

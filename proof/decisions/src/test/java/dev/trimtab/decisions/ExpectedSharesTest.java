@@ -3482,6 +3482,35 @@ class ExpectedSharesTest {
                 """)).containsEntry("a", 100);
     }
 
+    @Test
+    void the_room_that_a_failover_frees_on_the_failed_cdn_is_refilled_only_later() {
+        String outage = """
+                region de 50%
+                edge a weight=50
+                edge b weight=50 capacity=60%
+                1m fail a 100% default
+                2m fail a 0% default
+                10m fail b 100% default
+                """;
+        assertThat(lastSharesIn("de", outage + "end 11m")).containsEntry("b", 2_000);
+        assertThat(lastSharesIn("de", outage + "end 13m")).containsEntry("b", 5_000);
+    }
+
+    @Test
+    void users_of_a_removed_cdn_go_to_a_cold_cache_before_a_full_origin() {
+        assertThat(lastShares("""
+                edge a weight=50 warm=95% cold=60%
+                edge b weight=10 warm=90% cold=40% atMost=20%
+                edge c weight=10 warm=95% cold=60%
+                origin o capacity=20%
+                1m fail c 100% *
+                2m fail a 100% *
+                5m remove b
+                15m fail c 0% *
+                end 15m30s
+                """)).containsEntry("c", 1_900).containsEntry("o", 1_463);
+    }
+
     private static Map<String, Integer> lastSharesAt(String provider, String text) {
         return Judge.run(CaseText.read("region default 100%\n" + text)).shares().stream()
                 .filter(answer ->
