@@ -1,6 +1,8 @@
 package dev.trimtab.store;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonPropertyOrder;
+import dev.trimtab.core.name.SentAs;
 import dev.trimtab.core.port.StoreException;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -48,12 +50,18 @@ public final class Configurations {
      *
      * @param number counts up from 1 without gaps
      */
+    @JsonPropertyOrder({"id"})
     public record Revision(
             @JsonProperty("revision") long number,
-            @JsonProperty("at") Instant at,
-            @JsonProperty("actor") String actor,
-            @JsonProperty("reason") String reason,
-            @JsonProperty("text") String text) {}
+            @JsonProperty("at") @SentAs("at") Instant at,
+            @JsonProperty("actor") @SentAs("actor") String actor,
+            @JsonProperty("reason") @SentAs("reason") String reason,
+            @JsonProperty("text") String text) {
+        @SentAs("id")
+        String id() {
+            return String.valueOf(number);
+        }
+    }
 
     /**
      * A revision whose text no longer matches its checksum.

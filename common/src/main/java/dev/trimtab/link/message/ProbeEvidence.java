@@ -1,6 +1,8 @@
 package dev.trimtab.link.message;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonPropertyOrder;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.trimtab.core.observe.ProbeResult;
 import java.time.Instant;
 import java.util.Collections;
@@ -23,16 +25,17 @@ import java.util.TreeMap;
  * @param body start of the body of a failed probe, redacted; empty for a passed one
  * @param before for a confirmation: the result of the probe that it confirms or refutes
  */
+@JsonPropertyOrder({"at"})
 public record ProbeEvidence(
-        ProbeResult result,
-        Instant at,
-        String address,
-        String protocol,
-        SortedMap<String, String> headers,
-        List<ShownCertificate> chain,
-        List<String> notes,
-        String body,
-        Optional<String> before) {
+        @JsonUnwrapped ProbeResult result,
+        @JsonProperty("at") Instant at,
+        @JsonProperty("address") String address,
+        @JsonProperty("protocol") String protocol,
+        @JsonProperty("headers") SortedMap<String, String> headers,
+        @JsonProperty("certificates") List<ShownCertificate> chain,
+        @JsonProperty("notes") List<String> notes,
+        @JsonProperty("body") String body,
+        @JsonProperty("before") Optional<String> before) {
     /** Maximum length of the stored body. */
     public static final int BODY_BYTES_MAX = 2048;
 

@@ -1,5 +1,7 @@
 package dev.trimtab.controller.cluster;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.hazelcast.core.HazelcastException;
 import dev.trimtab.core.name.SteeredName;
 import dev.trimtab.core.name.TargetId;
@@ -48,7 +50,10 @@ public final class EvidenceStore implements AutoCloseable {
      *
      * @param arrived by this controller's clock
      */
-    public record Shown(VantageId vantage, Instant arrived, ProbeEvidence evidence) {}
+    public record Shown(
+            @JsonProperty("vantage") VantageId vantage,
+            @JsonProperty("arrived") Instant arrived,
+            @JsonUnwrapped ProbeEvidence evidence) {}
 
     private record Entry(Shown shown, int bytes) {}
 

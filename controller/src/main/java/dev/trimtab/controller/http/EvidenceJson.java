@@ -1,17 +1,14 @@
 package dev.trimtab.controller.http;
 
 import dev.trimtab.controller.cluster.EvidenceStore.Shown;
-import dev.trimtab.core.observe.Outcome;
 import dev.trimtab.core.observe.ProbeResult;
 import dev.trimtab.link.message.ProbeEvidence;
-import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /** Probe evidence as JSON. The agent has already shortened and redacted text from the probed servers. */
 final class EvidenceJson {
@@ -22,10 +19,6 @@ final class EvidenceJson {
             List.of("cf-ray", "x-amz-cf-pop", "x-served-by", "x-cache", "age");
 
     private EvidenceJson() {}
-
-    static JsonArray of(List<Shown> shown) {
-        return ApiJson.list(shown.stream().map(EvidenceJson::of).toList());
-    }
 
     /** The evidence of one CDN, if it is given; the newest first. */
     static JsonObject list(List<Shown> all, ListPage page, Optional<String> cdn) {
@@ -44,49 +37,24 @@ final class EvidenceJson {
                         one.vantage() + " " + one.evidence().at() + " "
                                 + one.evidence().result().check()),
                 Comparator.reverseOrder());
-        return part.head().put("items", of(part.items()));
+        return part.head().put("items", ApiJson.list(part.items()));
     }
 
     /** A sentence for operators: which vantage saw what, and which edge location answered. */
     static String sentence(Shown shown) {
         ProbeEvidence evidence = shown.evidence();
         ProbeResult result = evidence.result();
-        String failure = failure(result.outcome());
+        String failure =
+                result.outcome().failure().map(kind -> " (" + kind.word() + ")").orElse("");
         Map<String, String> headers = evidence.headers();
         String location = LOCATION_HEADERS.stream()
                 .filter(name -> headers.containsKey(name))
                 .map(name -> "; " + name + ": " + headers.get(name))
                 .collect(Collectors.joining());
         return "Seen from " + shown.vantage() + " at " + evidence.at() + ": "
-                + result.check().target().cdn() + " " + result.check().probe() + " " + outcome(result.outcome())
-                + (failure == null ? "" : " (" + failure + ")") + ", " + result.detail()
+                + result.check().target().cdn() + " " + result.check().probe() + " "
+                + result.outcome().word() + failure + ", " + result.detail()
                 + (evidence.protocol().isEmpty() ? "" : ", " + evidence.protocol()) + location
                 + evidence.before().map(words -> "; before that: " + words).orElse("") + ".";
-    }
-
-    private static JsonObject of(Shown shown) {
-        return new ApiJson()
-                .put("vantage", shown.vantage())
-                .put("arrived", shown.arrived())
-                .json()
-                .mergeIn(ApiJson.of(shown.evidence()));
-    }
-
-    static String outcome(Outcome outcome) {
-        return switch (outcome) {
-            case Outcome.Pass pass -> "pass";
-            case Outcome.Degraded degraded -> "degraded";
-            case Outcome.Fail fail -> "fail";
-            case Outcome.Blind blind -> "blind";
-        };
-    }
-
-    static @Nullable String failure(Outcome outcome) {
-        return switch (outcome) {
-            case Outcome.Degraded degraded -> degraded.failureClass().word();
-            case Outcome.Fail fail -> fail.failureClass().word();
-            case Outcome.Pass pass -> null;
-            case Outcome.Blind blind -> null;
-        };
     }
 }

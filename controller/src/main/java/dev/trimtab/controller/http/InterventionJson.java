@@ -6,7 +6,7 @@ import io.vertx.core.json.JsonObject;
 import java.time.Instant;
 import java.util.Optional;
 
-/** What the API says about an intervention besides its fields, which {@link ApiJson} names. */
+/** What the API says about an intervention besides its own fields. */
 final class InterventionJson {
     private InterventionJson() {}
 

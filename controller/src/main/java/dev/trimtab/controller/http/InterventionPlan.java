@@ -120,8 +120,8 @@ record InterventionPlan(
     private void refuseHeld() {
         JsonArray blockedBy = new JsonArray();
         decisions.forEach((name, decision) -> decision.refusal()
-                .ifPresent(
-                        hold -> blockedBy.add(NameJson.ruling(Optional.of(hold)).put("name", name.value()))));
+                .ifPresent(hold -> blockedBy.add(
+                        ApiJson.of(RuleResult.Ruling.of(Optional.of(hold))).put("name", name.value()))));
         if (!intervention.changesShares() || blockedBy.isEmpty()) {
             return;
         }
@@ -147,7 +147,7 @@ record InterventionPlan(
         JsonArray blockedBy = new JsonArray();
         lastEdges.forEach((name, hold) -> {
             objections.add(name + ": " + hold.reason());
-            blockedBy.add(NameJson.ruling(Optional.of(hold)).put("name", name.value()));
+            blockedBy.add(ApiJson.of(RuleResult.Ruling.of(Optional.of(hold))).put("name", name.value()));
         });
         RuleResult first = lastEdges.firstEntry().getValue();
         throw new ApiProblem(
@@ -260,7 +260,7 @@ record InterventionPlan(
                 .put("name", view.spec().name())
                 .put("regions", regions)
                 .put("move", decision.move())
-                .put("ruling", NameJson.ruling(decision.heldBy()))
+                .put("ruling", decision.ruling())
                 .put("disposition", decision.disposition())
                 .put("because", decision.because())
                 .put("planDigest", decision.wanted().map(Plan::digest))

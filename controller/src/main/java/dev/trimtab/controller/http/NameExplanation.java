@@ -64,7 +64,7 @@ final class NameExplanation {
                 .put("convergence", convergence(round, view))
                 .put(
                         "evidence",
-                        EvidenceJson.of(evidence.stream()
+                        ApiJson.list(evidence.stream()
                                 .limit(EvidenceJson.EXPLAINED_MAX)
                                 .toList()))
                 .json();

@@ -7,7 +7,6 @@ import dev.trimtab.core.name.Shares;
 import dev.trimtab.core.name.SteeredName;
 import dev.trimtab.core.plan.Plan;
 import dev.trimtab.core.plan.TargetState;
-import dev.trimtab.core.safety.RuleResult;
 import dev.trimtab.core.spec.NameSpec;
 import dev.trimtab.core.status.NameView;
 import dev.trimtab.core.status.RoundView;
@@ -126,13 +125,6 @@ final class NameJson {
                 .put("regions", regions)
                 .put("providers", view.syncStatuses().values())
                 .json();
-    }
-
-    static JsonObject ruling(Optional<RuleResult> heldBy) {
-        JsonObject ruling = new JsonObject().put("result", heldBy.isPresent() ? "hold" : "allow");
-        heldBy.ifPresent(hold ->
-                ruling.put("rule", hold.rule()).put("reason", hold.reason()).put("lifts", hold.lifts()));
-        return ruling;
     }
 
     static ApiJson plan(Plan plan) {

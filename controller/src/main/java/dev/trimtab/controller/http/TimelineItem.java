@@ -1,5 +1,11 @@
 package dev.trimtab.controller.http;
 
+import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_ABSENT;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonPropertyOrder;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.trimtab.core.event.Event;
 import dev.trimtab.core.event.PrintableText;
 import dev.trimtab.core.name.SteeredName;
@@ -22,13 +28,13 @@ import java.util.zip.CRC32;
  * @param type of the event, or the action in the audit
  */
 record TimelineItem(
-        Position position,
-        Kind kind,
-        String type,
-        Event.Severity severity,
-        Optional<SteeredName> name,
-        Optional<String> actor,
-        String sentence) {
+        @JsonUnwrapped Position position,
+        @JsonProperty("kind") Kind kind,
+        @JsonProperty("type") String type,
+        @JsonProperty("severity") Event.Severity severity,
+        @JsonProperty("name") @JsonInclude(NON_ABSENT) Optional<SteeredName> name,
+        @JsonProperty("actor") @JsonInclude(NON_ABSENT) Optional<String> actor,
+        @JsonProperty("sentence") String sentence) {
 
     /** In the order of cause and effect. */
     enum Kind {
@@ -60,6 +66,7 @@ record TimelineItem(
     }
 
     /** @param rank orders the items of one millisecond: the kind, then a hash of the content */
+    @JsonPropertyOrder({"id"})
     record Position(long millis, long rank) implements Comparable<Position> {
         static final Position NEWEST = new Position(Long.MAX_VALUE, Long.MAX_VALUE);
 
@@ -93,6 +100,7 @@ record TimelineItem(
             }
         }
 
+        @JsonProperty("at")
         public Instant at() {
             return Instant.ofEpochMilli(millis);
         }
@@ -103,6 +111,7 @@ record TimelineItem(
         }
 
         @Override
+        @JsonProperty("id")
         public String toString() {
             return millis + "-" + HexFormat.of().toHexDigits(rank);
         }

@@ -1,5 +1,7 @@
 package dev.trimtab.controller.journal;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.trimtab.core.event.Event;
 import dev.trimtab.core.event.PrintableText;
 import dev.trimtab.core.port.EventSink;
@@ -65,7 +67,8 @@ public final class EventJournal implements EventSink {
     }
 
     /** An event with its number. */
-    public record Entry(Cursor id, Event event) {}
+    public record Entry(
+            @JsonProperty("id") Cursor id, @JsonUnwrapped Event event) {}
 
     /** A position in the journal. */
     public record Cursor(long epoch, long seq) {

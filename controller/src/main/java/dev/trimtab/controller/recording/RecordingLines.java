@@ -3,6 +3,7 @@ package dev.trimtab.controller.recording;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.core.health.VantageMute;
+import dev.trimtab.core.name.Network;
 import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.name.Shares;
 import dev.trimtab.core.name.SteeredName;
@@ -57,7 +58,7 @@ import java.util.TreeMap;
  */
 public final class RecordingLines {
     private static final ObjectMapper JSON = new JsonOutput()
-            .fields(VantageSpec.class, "vantage=id network=network.asn region")
+            .as(Network.class, Network::asn)
             .as(
                     CheckId.class,
                     check -> List.of(

@@ -1,5 +1,7 @@
 package dev.trimtab.core.event;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import dev.trimtab.core.name.ImmutableMaps;
 import dev.trimtab.core.name.SteeredName;
 import java.time.Instant;
@@ -13,8 +15,13 @@ import java.util.TreeMap;
  *
  * @param facts few and short; no secret, no address of a user
  */
+@JsonPropertyOrder({"type", "severity"})
 public record Event(
-        Type type, Instant at, Optional<SteeredName> name, String sentence, SortedMap<String, String> facts) {
+        @JsonProperty("type") Type type,
+        @JsonProperty("at") Instant at,
+        @JsonProperty("name") Optional<SteeredName> name,
+        @JsonProperty("sentence") String sentence,
+        @JsonProperty("facts") SortedMap<String, String> facts) {
     /** All types of events. Metrics, log, audit trail and event stream use these types only. */
     public enum Type {
         HEALTH_CHANGED("health.changed", Severity.INFO, "One vantage sees a target in another state"),
@@ -219,5 +226,10 @@ public record Event(
         TreeMap<String, String> more = new TreeMap<>(facts);
         more.put(fact, value.toString());
         return new Event(type, at, name, sentence, more);
+    }
+
+    @JsonProperty("severity")
+    Severity severity() {
+        return type.severity();
     }
 }

@@ -1,5 +1,7 @@
 package dev.trimtab.core.health;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.name.TargetId;
 import dev.trimtab.core.spec.FailureClass;
@@ -19,16 +21,16 @@ import java.util.Optional;
  * @param sameUseSince since when the target has been usable, or not, whatever its state was in that time
  */
 public record Verdict(
-        TargetId target,
+        @JsonUnwrapped TargetId target,
         RegionId region,
-        State state,
-        Instant since,
-        Optional<FailureClass> cause,
-        int reporting,
-        int agreeing,
-        List<Vote> votes,
-        String reason,
-        Attribution attribution,
+        @JsonProperty("state") State state,
+        @JsonProperty("since") Instant since,
+        @JsonProperty("cause") Optional<FailureClass> cause,
+        @JsonProperty("reporting") int reporting,
+        @JsonProperty("agreeing") int agreeing,
+        @JsonProperty("votes") List<Vote> votes,
+        @JsonProperty("reason") String reason,
+        @JsonProperty("attribution") Attribution attribution,
         Evidence evidence,
         RecoveryProof proof,
         Instant sameUseSince) {

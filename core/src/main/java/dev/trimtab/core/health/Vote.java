@@ -1,5 +1,6 @@
 package dev.trimtab.core.health;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.trimtab.core.name.Network;
 import dev.trimtab.core.name.VantageId;
 import dev.trimtab.core.observe.CheckId;
@@ -12,23 +13,32 @@ import java.util.Optional;
  * The health of one target over one address family as one vantage sees it: that of the worst check on the users' path.
  * Without that address family the vote is {@code UNKNOWN} and does not count.
  */
-public record Vote(VantageId vantage, Network network, CheckId check, CheckHealth health) {
+public record Vote(
+        @JsonProperty("vantage") VantageId vantage,
+        @JsonProperty("network") Network network,
+        CheckId check,
+        CheckHealth health) {
+    @JsonProperty("family")
     public AddressFamily family() {
         return check.family();
     }
 
+    @JsonProperty("state")
     public HealthState state() {
         return health.state();
     }
 
+    @JsonProperty("since")
     public Instant since() {
         return health.since();
     }
 
+    @JsonProperty("cause")
     public Optional<FailureClass> cause() {
         return health.cause();
     }
 
+    @JsonProperty("reason")
     public String reason() {
         return check.probe() + " of " + check.host() + ": " + health.reason();
     }

@@ -1,9 +1,14 @@
 package dev.trimtab.core.intervention;
 
+import static dev.trimtab.core.name.SentAs.Form.STAR_IF_EMPTY;
+import static dev.trimtab.core.name.SentAs.Form.UNWRAPPED;
+
 import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.ClockSkewGuard;
 import dev.trimtab.core.name.RegionId;
+import dev.trimtab.core.name.SentAs;
 import dev.trimtab.core.name.Shares;
 import dev.trimtab.core.name.SteeredName;
 import java.time.Duration;
@@ -19,10 +24,13 @@ import java.util.TreeSet;
  * A temporary instruction of an operator. It always has an actor, a reason and an end, and never edits the
  * configuration.
  */
+@JsonPropertyOrder({"id", "kind"})
 public sealed interface Intervention {
     /** Unique. */
+    @SentAs("id")
     String id();
 
+    @SentAs(value = "claim", form = UNWRAPPED)
     Claim claim();
 
     /** Whether it applies to a name. */
@@ -119,11 +127,14 @@ public sealed interface Intervention {
      * @param ended whether an operator ended it, at {@code until} by the clock of the controller that did
      */
     record Claim(
-            @JsonProperty("actor") String actor,
-            @JsonProperty("reason") String reason,
-            @JsonProperty("since") Instant since,
-            @JsonProperty("until") Instant until,
-            @JsonProperty("overridesRules") SortedSet<String> overridesRules,
+            @JsonProperty("actor") @SentAs("actor") String actor,
+            @JsonProperty("reason") @SentAs("reason") String reason,
+            @JsonProperty("since") @SentAs("since") Instant since,
+            @JsonProperty("until") @SentAs("until") Instant until,
+
+            @JsonProperty("overridesRules") @SentAs("overrideRules")
+            SortedSet<String> overridesRules,
+
             @JsonProperty("ended") boolean ended) {
         /** A claim that no operator has ended. */
         public Claim(String actor, String reason, Instant since, Instant until, SortedSet<String> overridesRules) {
@@ -151,10 +162,17 @@ public sealed interface Intervention {
      */
     record Drain(
             @JsonProperty("id") String id,
-            @JsonProperty("cdn") CdnId cdn,
-            @JsonProperty("names") SortedSet<SteeredName> names,
-            @JsonProperty("regions") SortedSet<RegionId> regions,
-            @JsonProperty("lastResort") boolean lastResort,
+            @JsonProperty("cdn") @SentAs("cdn") CdnId cdn,
+
+            @JsonProperty("names") @SentAs(value = "names", form = STAR_IF_EMPTY)
+            SortedSet<SteeredName> names,
+
+            @JsonProperty("regions") @SentAs(value = "regions", form = STAR_IF_EMPTY)
+            SortedSet<RegionId> regions,
+
+            @JsonProperty("lastResort") @SentAs("lastResort")
+            boolean lastResort,
+
             @JsonProperty("claim") Claim claim)
             implements Intervention {
         /** The name of the safety rule that keeps a working edge in every region. */
@@ -188,9 +206,12 @@ public sealed interface Intervention {
     /** Sets exactly these shares. */
     record Pin(
             @JsonProperty("id") String id,
-            @JsonProperty("name") SteeredName name,
-            @JsonProperty("region") Optional<RegionId> region,
-            @JsonProperty("sharesBp") Shares shares,
+            @JsonProperty("name") @SentAs("name") SteeredName name,
+
+            @JsonProperty("region") @SentAs(value = "region", form = STAR_IF_EMPTY)
+            Optional<RegionId> region,
+
+            @JsonProperty("sharesBp") @SentAs("shares") Shares shares,
             @JsonProperty("claim") Claim claim)
             implements Intervention {
         @Override
@@ -210,8 +231,11 @@ public sealed interface Intervention {
      */
     record Freeze(
             @JsonProperty("id") String id,
-            @JsonProperty("name") Optional<SteeredName> name,
-            @JsonProperty("scope") Scope scope,
+
+            @JsonProperty("name") @SentAs(value = "name", form = STAR_IF_EMPTY)
+            Optional<SteeredName> name,
+
+            @JsonProperty("scope") @SentAs("scope") Scope scope,
             @JsonProperty("claim") Claim claim)
             implements Intervention {
         /** What a freeze blocks. */
@@ -254,5 +278,14 @@ public sealed interface Intervention {
         public boolean concerns(SteeredName other) {
             return name.map(other::equals).orElse(true);
         }
+    }
+
+    @SentAs("kind")
+    default String kind() {
+        return switch (this) {
+            case Drain drain -> "drain";
+            case Pin pin -> "pin";
+            case Freeze freeze -> "freeze";
+        };
     }
 }

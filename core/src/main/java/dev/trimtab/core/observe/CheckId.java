@@ -1,5 +1,7 @@
 package dev.trimtab.core.observe;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.trimtab.core.name.HostName;
 import dev.trimtab.core.name.ProbeId;
 import dev.trimtab.core.name.TargetId;
@@ -9,7 +11,11 @@ import java.util.Comparator;
 /**
  * Identifies a check: one probe of one target for one host over one address family. An agent runs it once per interval.
  */
-public record CheckId(TargetId target, HostName host, ProbeId probe, AddressFamily family)
+public record CheckId(
+        @JsonUnwrapped TargetId target,
+        @JsonProperty("host") HostName host,
+        @JsonProperty("probe") ProbeId probe,
+        AddressFamily family)
         implements Comparable<CheckId> {
     private static final Comparator<CheckId> ORDER = Comparator.comparing(CheckId::target)
             .thenComparing(CheckId::host)
@@ -36,5 +42,10 @@ public record CheckId(TargetId target, HostName host, ProbeId probe, AddressFami
     @Override
     public String toString() {
         return target + " " + host + " " + probe + " " + family;
+    }
+
+    @JsonProperty("family")
+    String ipVersion() {
+        return family == AddressFamily.V4 ? "ipv4" : "ipv6";
     }
 }

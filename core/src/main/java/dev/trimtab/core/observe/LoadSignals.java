@@ -1,5 +1,6 @@
 package dev.trimtab.core.observe;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.ImmutableMaps;
 import dev.trimtab.core.name.Shares;
@@ -172,7 +173,11 @@ public record LoadSignals(
      * @param hitRatio part of its requests that its cache answers, 0 to 1
      * @param demand requests a second at all CDNs together, with which its capacity is compared
      */
-    public record CdnReadings(Reading requests, Reading errorRatio, Reading hitRatio, Reading demand) {
+    public record CdnReadings(
+            @JsonProperty("requestsPerSecond") Reading requests,
+            @JsonProperty("errorRatio") Reading errorRatio,
+            @JsonProperty("hitRatio") Reading hitRatio,
+            Reading demand) {
         public static final CdnReadings NONE = new CdnReadings(
                 Reading.NOT_CONFIGURED, Reading.NOT_CONFIGURED, Reading.NOT_CONFIGURED, Reading.NOT_CONFIGURED);
 

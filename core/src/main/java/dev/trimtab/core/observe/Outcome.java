@@ -1,6 +1,8 @@
 package dev.trimtab.core.observe;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.trimtab.core.spec.FailureClass;
+import java.util.Optional;
 
 /** Result of one probe. */
 public sealed interface Outcome {
@@ -15,4 +17,24 @@ public sealed interface Outcome {
 
     /** The probe could not run because of a fault of the vantage. It says nothing about the target. */
     record Blind() implements Outcome {}
+
+    @JsonProperty("outcome")
+    default String word() {
+        return switch (this) {
+            case Pass pass -> "pass";
+            case Degraded degraded -> "degraded";
+            case Fail fail -> "fail";
+            case Blind blind -> "blind";
+        };
+    }
+
+    @JsonProperty("class")
+    default Optional<FailureClass> failure() {
+        return switch (this) {
+            case Degraded degraded -> Optional.of(degraded.failureClass());
+            case Fail fail -> Optional.of(fail.failureClass());
+            case Pass pass -> Optional.empty();
+            case Blind blind -> Optional.empty();
+        };
+    }
 }

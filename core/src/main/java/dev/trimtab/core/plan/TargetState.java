@@ -1,13 +1,16 @@
 package dev.trimtab.core.plan;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import dev.trimtab.core.name.ClockSkewGuard;
+import dev.trimtab.core.name.SentAs;
 import dev.trimtab.core.spec.FailbackSpec;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
 /** The state of a CDN in one region of a name. */
+@JsonPropertyOrder({"state"})
 public sealed interface TargetState {
     /** Corrects times that are later than {@code now}, because the clock was ahead when they were noted. */
     default TargetState upTo(Instant now) {
@@ -58,7 +61,11 @@ public sealed interface TargetState {
      * @param failingSince when its present fault began; empty once it is usable without many errors. Verdicts begin anew
      *     when a controller starts, and {@code since} outlasts a recovery
      */
-    record Out(Instant since, Duration holdDown, Optional<Instant> cleanSince, Optional<Instant> failingSince)
+    record Out(
+            @SentAs("since") Instant since,
+            @SentAs("holdDownMs") Duration holdDown,
+            @SentAs("cleanSince") Optional<Instant> cleanSince,
+            Optional<Instant> failingSince)
             implements Away {
         /** A CDN that is healthy now, or has failed all the time. */
         public Out(Instant since, Duration holdDown, Optional<Instant> cleanSince) {
@@ -78,6 +85,12 @@ public sealed interface TargetState {
                     cleanSince.map(clean -> ClockSkewGuard.happened(clean, now)),
                     failingSince.map(failing -> ClockSkewGuard.happened(failing, now)));
         }
+
+        @SentAs("returnsAt")
+        @Override
+        public Optional<Instant> returnsAt() {
+            return Away.super.returnsAt();
+        }
     }
 
     /**
@@ -89,10 +102,12 @@ public sealed interface TargetState {
      * @param cleanSince since when it has been healthy; errors or a long time without a verdict reset it
      */
     record Eased(
-            @JsonProperty("capBp") int capBp,
-            @JsonProperty("steppedAt") Instant steppedAt,
+            @JsonProperty("capBp") @SentAs("capBp") int capBp,
+            @JsonProperty("steppedAt") @SentAs("steppedAt") Instant steppedAt,
             @JsonProperty("holdDown") Duration holdDown,
-            @JsonProperty("cleanSince") Optional<Instant> cleanSince)
+
+            @JsonProperty("cleanSince") @SentAs("cleanSince")
+            Optional<Instant> cleanSince)
             implements Away {
         @Override
         public TargetState upTo(Instant now) {
@@ -112,8 +127,8 @@ public sealed interface TargetState {
      * @param since when the return began; a cache without a reported hit ratio counts as cold for some time after it
      */
     record Returning(
-            @JsonProperty("capBp") int capBp,
-            @JsonProperty("steppedAt") Instant steppedAt,
+            @JsonProperty("capBp") @SentAs("capBp") int capBp,
+            @JsonProperty("steppedAt") @SentAs("steppedAt") Instant steppedAt,
             @JsonProperty("since") Instant since)
             implements TargetState {
         @Override
@@ -128,7 +143,7 @@ public sealed interface TargetState {
      *
      * @param failed the state before the drain if the CDN was out; its hold-down continues during the drain
      */
-    record Drained(String interventionId, Optional<Out> failed) implements TargetState {
+    record Drained(@SentAs("intervention") String interventionId, Optional<Out> failed) implements TargetState {
         @Override
         public TargetState upTo(Instant now) {
             return new Drained(interventionId, failed.map(out -> out.upTo(now)));
@@ -188,5 +203,16 @@ public sealed interface TargetState {
             Duration doubled = failback.holdDown().multipliedBy(1L << doublings);
             return doubled.compareTo(failback.holdDownMax()) > 0 ? failback.holdDownMax() : doubled;
         }
+    }
+
+    @SentAs("state")
+    default String word() {
+        return switch (this) {
+            case In in -> "in";
+            case Out out -> "out";
+            case Eased eased -> "eased";
+            case Returning returning -> "returning";
+            case Drained drained -> "drained";
+        };
     }
 }

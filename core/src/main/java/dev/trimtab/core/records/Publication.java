@@ -1,5 +1,6 @@
 package dev.trimtab.core.records;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.name.Shares;
 import dev.trimtab.core.plan.Move;
@@ -16,7 +17,12 @@ import java.util.TreeMap;
  * @param at when it was accepted
  * @param lastAutomatic the newest plan up to this one that no operator has asked for or approved; empty if none is known
  */
-public record Publication(Plan plan, Generation generation, Move move, Instant at, Optional<Generation> lastAutomatic) {
+public record Publication(
+        @JsonProperty("plan") Plan plan,
+        @JsonProperty("generation") Generation generation,
+        @JsonProperty("move") Move move,
+        @JsonProperty("at") Instant at,
+        Optional<Generation> lastAutomatic) {
     /** A plan without a known history, such as one that was read from the records. */
     public Publication(Plan plan, Generation generation, Move move, Instant at) {
         this(plan, generation, move, at, Optional.empty());

@@ -1,5 +1,7 @@
 package dev.trimtab.core.safety;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import dev.trimtab.core.health.Verdict;
 import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.ImmutableMaps;
@@ -28,16 +30,17 @@ import java.util.stream.Stream;
  * @param verdicts the verdicts behind the decision, with votes and attribution
  * @param rules the result of each safety rule; empty when nothing changes, because the rules are not evaluated then
  */
+@JsonPropertyOrder({"at", "move", "disposition", "because"})
 public record Decision(
         Optional<Plan> current,
-        Optional<Plan> wanted,
-        Move move,
+        @JsonProperty("plan") Optional<Plan> wanted,
+        @JsonProperty("move") Move move,
         Optional<RuleResult> heldBy,
-        Disposition disposition,
-        String because,
-        Instant at,
+        @JsonProperty("disposition") Disposition disposition,
+        @JsonProperty("because") String because,
+        @JsonProperty("at") Instant at,
         SortedMap<RegionId, SortedMap<CdnId, Verdict>> verdicts,
-        List<RuleResult> rules) {
+        @JsonProperty("rules") List<RuleResult> rules) {
     public Decision {
         verdicts = ImmutableMaps.sorted(verdicts);
         rules = List.copyOf(rules);
@@ -142,5 +145,15 @@ public record Decision(
         AWAIT_APPROVAL,
         /** This controller is not the leader, or a freeze is in force. */
         STAND_BY
+    }
+
+    @JsonProperty("ruling")
+    public RuleResult.Ruling ruling() {
+        return RuleResult.Ruling.of(heldBy);
+    }
+
+    @JsonProperty("planDigest")
+    Optional<String> planDigest() {
+        return wanted.map(Plan::digest);
     }
 }

@@ -1,6 +1,10 @@
 package dev.trimtab.core.safety;
 
+import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_ABSENT;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import java.util.Optional;
 
 /**
  * The result of one safety rule for one plan.
@@ -34,5 +38,21 @@ public record RuleResult(
 
     public boolean holds() {
         return outcome == Outcome.HOLDS;
+    }
+
+    /** What all rules together say about a plan, as other programs read it. */
+    @JsonInclude(NON_ABSENT)
+    public record Ruling(
+            @JsonProperty("result") String result,
+            @JsonProperty("rule") Optional<String> rule,
+            @JsonProperty("reason") Optional<String> reason,
+            @JsonProperty("lifts") Optional<String> lifts) {
+        public static Ruling of(Optional<RuleResult> heldBy) {
+            return new Ruling(
+                    heldBy.isPresent() ? "hold" : "allow",
+                    heldBy.map(RuleResult::rule),
+                    heldBy.map(RuleResult::reason),
+                    heldBy.map(RuleResult::lifts));
+        }
     }
 }

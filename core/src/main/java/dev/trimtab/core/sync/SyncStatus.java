@@ -1,7 +1,9 @@
 package dev.trimtab.core.sync;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.trimtab.core.name.ClockSkewGuard;
 import dev.trimtab.core.name.ProviderId;
+import dev.trimtab.core.name.Shares;
 import dev.trimtab.core.plan.Plan;
 import dev.trimtab.core.records.Generation;
 import dev.trimtab.core.records.RecordSet;
@@ -31,16 +33,16 @@ import java.util.stream.Stream;
  * @param others records of another writer that users get instead of ours
  */
 public record SyncStatus(
-        ProviderId provider,
-        State state,
+        @JsonProperty("provider") ProviderId provider,
+        @JsonProperty("state") State state,
         Optional<RecordSet> held,
         Optional<RecordSet> replaced,
         List<Expiring> expiring,
         Instant acceptedAt,
-        Optional<Verification> verification,
-        int attempts,
+        @JsonProperty("verification") Optional<Verification> verification,
+        @JsonProperty("attempts") int attempts,
         Instant retryAt,
-        String trouble,
+        @JsonProperty("trouble") String trouble,
         Sent sent,
         Optional<Instant> missingSince,
         Optional<Hold> hold,
@@ -151,6 +153,7 @@ public record SyncStatus(
     }
 
     /** Generation of the records that the provider holds; {@link Generation#NONE} without records of ours. */
+    @JsonProperty("generation")
     public Generation generation() {
         return held.map(set -> set.mark().generation()).orElse(Generation.NONE);
     }
@@ -427,5 +430,20 @@ public record SyncStatus(
                 missing,
                 hold,
                 others);
+    }
+
+    @JsonProperty("acceptedAt")
+    Optional<Instant> lastAccepted() {
+        return Optional.of(acceptedAt).filter(Instant.EPOCH::isBefore);
+    }
+
+    @JsonProperty("retryAt")
+    Optional<Instant> nextAttempt() {
+        return attempts > 0 ? Optional.of(retryAt) : Optional.empty();
+    }
+
+    @JsonProperty("held")
+    Optional<Shares> heldShares() {
+        return held.map(RecordSet::shares);
     }
 }

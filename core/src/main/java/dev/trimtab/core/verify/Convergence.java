@@ -1,6 +1,7 @@
 package dev.trimtab.core.verify;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import dev.trimtab.core.name.SentAs;
 import dev.trimtab.core.records.Generation;
 import java.time.Duration;
 import java.time.Instant;
@@ -15,7 +16,10 @@ import java.util.Optional;
  * @param since when the plan was decided
  * @param points one point for each change of the numbers, oldest first
  */
-public record Convergence(Generation generation, Instant since, List<Point> points) {
+public record Convergence(
+        @JsonProperty("generation") Generation generation,
+        @JsonProperty("since") Instant since,
+        @JsonProperty("points") List<Point> points) {
     /** Each vantage usually adds one or two points. Beyond this limit, only the last point is updated. */
     static final int POINTS_MAX = 32;
 
@@ -24,9 +28,9 @@ public record Convergence(Generation generation, Instant since, List<Point> poin
      * @param asked vantages whose resolver answers
      */
     public record Point(
-            @JsonProperty("after") Duration after,
-            @JsonProperty("following") int following,
-            @JsonProperty("asked") int asked) {
+            @JsonProperty("after") @SentAs("afterMs") Duration after,
+            @JsonProperty("following") @SentAs("following") int following,
+            @JsonProperty("asked") @SentAs("asked") int asked) {
         /** Whether all resolvers that answer follow the plan. */
         public boolean all() {
             return asked > 0 && following == asked;
@@ -82,6 +86,7 @@ public record Convergence(Generation generation, Instant since, List<Point> poin
     }
 
     /** A sentence for people. */
+    @JsonProperty("sentence")
     public String sentence() {
         return last().filter(point -> point.asked() > 0)
                 .map(point -> point.all()

@@ -1,5 +1,8 @@
 package dev.trimtab.core.verify;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import com.fasterxml.jackson.annotation.JsonTypeName;
 import dev.trimtab.core.name.Shares;
 import dev.trimtab.core.records.RecordSet;
 import dev.trimtab.core.spec.Answer;
@@ -26,6 +29,7 @@ import java.util.stream.Collectors;
  * for each CDN, and would look like a vote. A status of the provider, such as Route 53's {@code INSYNC}, means something at
  * only one vendor.
  */
+@JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "state")
 public sealed interface Verification {
     /**
      * All servers that answer return the written targets and no others.
@@ -33,7 +37,9 @@ public sealed interface Verification {
      * @param servers servers that answer
      * @param silent servers that do not answer
      */
+    @JsonTypeName("converged")
     record Converged(int servers, int silent) implements Verification {
+        @JsonProperty("detail")
         public String sentence() {
             return (servers == 1 ? "1 server answers" : servers + " servers answer") + " as written"
                     + (silent == 0 ? "" : ", " + silent + " do not answer");
@@ -45,7 +51,8 @@ public sealed interface Verification {
      *
      * @param otherBp part of the answering servers that return a target which was not written, in basis points
      */
-    record Spreading(String what, int otherBp) implements Verification {}
+    @JsonTypeName("spreading")
+    record Spreading(@JsonProperty("detail") String what, int otherBp) implements Verification {}
 
     /**
      * A server still returns other answers, or misses some, after all caches have expired.
@@ -53,10 +60,12 @@ public sealed interface Verification {
      * @param otherBp as for {@link Spreading}
      * @param noneBp part of the answering servers without the records, in basis points
      */
-    record Diverged(String what, int otherBp, int noneBp) implements Verification {}
+    @JsonTypeName("diverged")
+    record Diverged(@JsonProperty("detail") String what, int otherBp, int noneBp) implements Verification {}
 
     /** No server answered. */
-    record Unseen(String why) implements Verification {}
+    @JsonTypeName("unseen")
+    record Unseen(@JsonProperty("detail") String why) implements Verification {}
 
     /** How long servers may cache the answer of their own backend (default of PowerDNS' packet and query caches). */
     Duration SERVER_CACHE_MAX = Duration.ofSeconds(80);

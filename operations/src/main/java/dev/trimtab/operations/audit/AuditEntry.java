@@ -1,6 +1,7 @@
 package dev.trimtab.operations.audit;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import dev.trimtab.core.name.SentAs;
 import java.time.Instant;
 
 /**
@@ -15,10 +16,10 @@ import java.time.Instant;
 public record AuditEntry(
         @JsonProperty("id") String id,
         @JsonProperty("at") Instant at,
-        @JsonProperty("actor") String actor,
-        @JsonProperty("action") String action,
-        @JsonProperty("subject") String subject,
-        @JsonProperty("sentence") String sentence) {
+        @JsonProperty("actor") @SentAs("actor") String actor,
+        @JsonProperty("action") @SentAs("action") String action,
+        @JsonProperty("subject") @SentAs("subject") String subject,
+        @JsonProperty("sentence") @SentAs("sentence") String sentence) {
     public AuditEntry {
         if (id.isBlank() || actor.isBlank() || action.isBlank()) {
             throw new IllegalArgumentException("an audit entry needs an id, an actor and an action");

@@ -1,9 +1,14 @@
 package dev.trimtab.operations.audit;
 
+import static dev.trimtab.core.name.SentAs.Form.UNWRAPPED;
+
 import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonPropertyOrder;
+import dev.trimtab.core.name.SentAs;
 import dev.trimtab.core.name.Sha256;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
+import java.time.Instant;
 import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
@@ -21,13 +26,17 @@ import java.util.TreeMap;
  * @param heads newest entries of the other chains: controller to {@code sequence:hash}; empty except after a change of
  *     leader
  */
+@JsonPropertyOrder({"at"})
 public record AuditLink(
-        @JsonProperty("controller") String controller,
-        @JsonProperty("sequence") long sequence,
+        @JsonProperty("controller") @SentAs("controller") String controller,
+        @JsonProperty("sequence") @SentAs("sequence") long sequence,
         @JsonProperty("previous") String previous,
-        @JsonProperty("entry") AuditEntry entry,
+
+        @JsonProperty("entry") @SentAs(value = "entry", form = UNWRAPPED)
+        AuditEntry entry,
+
         @JsonProperty("heads") SortedMap<String, String> heads,
-        @JsonProperty("hash") String hash) {
+        @JsonProperty("hash") @SentAs("hash") String hash) {
     /** The previous hash of the first entry. */
     public static final String START = "0".repeat(64);
 
@@ -117,5 +126,10 @@ public record AuditLink(
             digest.update(bytes);
         }
         return HexFormat.of().formatHex(digest.digest());
+    }
+
+    @SentAs("at")
+    Instant at() {
+        return entry.at();
     }
 }

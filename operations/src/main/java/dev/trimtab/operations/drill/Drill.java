@@ -1,9 +1,15 @@
 package dev.trimtab.operations.drill;
 
+import static dev.trimtab.core.name.SentAs.Form.IF_PRESENT;
+import static dev.trimtab.core.name.SentAs.Form.SECONDS;
+import static dev.trimtab.core.name.SentAs.Form.STAR_IF_EMPTY;
+
 import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import dev.trimtab.core.intervention.Intervention;
 import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.RegionId;
+import dev.trimtab.core.name.SentAs;
 import dev.trimtab.core.name.Shares;
 import dev.trimtab.core.name.SteeredName;
 import dev.trimtab.core.spec.DrillTemplate;
@@ -19,6 +25,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /** A drill: a planned test of a failover. */
+@JsonPropertyOrder({"kind", "name", "cdn", "regions", "names", "namesInAll", "shareBp"})
 public sealed interface Drill {
     /** The kinds, with the least risk first. */
     enum Kind {
@@ -46,18 +53,22 @@ public sealed interface Drill {
         }
     }
 
+    @SentAs("kind")
     Kind kind();
 
     /** The first of {@link #names}. */
+    @SentAs("name")
     SteeredName name();
 
     default List<SteeredName> names() {
         return List.of(name());
     }
 
+    @SentAs("cdn")
     CdnId cdn();
 
     /** Empty for all regions. */
+    @SentAs(value = "regions", form = STAR_IF_EMPTY)
     SortedSet<RegionId> regions();
 
     default boolean covers(RegionId region) {
@@ -78,12 +89,15 @@ public sealed interface Drill {
         int STEPS = 5;
 
         /** Time from the first step to the last one; zero moves all users at once. */
+        @SentAs(value = "rampSeconds", form = SECONDS)
         Duration ramp();
 
         /** How long the users stay, once all providers have the last step. */
+        @SentAs(value = "holdSeconds", form = SECONDS)
         Duration hold();
 
         /** Users return after this time at the latest. */
+        @SentAs(value = "maxSeconds", form = SECONDS)
         Duration max();
 
         /** The share of {@link #cdn} after the last step. */
@@ -147,6 +161,9 @@ public sealed interface Drill {
             @JsonProperty("hold") Duration hold,
             @JsonProperty("max") Duration max)
             implements Live {
+        /** For lists of runs. A single run has all names. */
+        private static final int LISTED_NAMES_MAX = 1_000;
+
         public FullFailover {
             names = List.copyOf(names);
             regions = copy(regions);
@@ -175,6 +192,16 @@ public sealed interface Drill {
         public int writes() {
             return 1;
         }
+
+        @SentAs("names")
+        List<SteeredName> listedNames() {
+            return names.stream().limit(LISTED_NAMES_MAX).toList();
+        }
+
+        @SentAs("namesInAll")
+        int namesInAll() {
+            return names.size();
+        }
     }
 
     /** Sends a few users to a CDN that has fewer, or none. */
@@ -182,7 +209,7 @@ public sealed interface Drill {
             @JsonProperty("name") SteeredName name,
             @JsonProperty("cdn") CdnId cdn,
             @JsonProperty("regions") SortedSet<RegionId> regions,
-            @JsonProperty("shareBp") int shareBp,
+            @JsonProperty("shareBp") @SentAs("shareBp") int shareBp,
             @JsonProperty("ramp") Duration ramp,
             @JsonProperty("hold") Duration hold,
             @JsonProperty("max") Duration max)
@@ -210,7 +237,7 @@ public sealed interface Drill {
             @JsonProperty("name") SteeredName name,
             @JsonProperty("cdn") CdnId cdn,
             @JsonProperty("regions") SortedSet<RegionId> regions,
-            @JsonProperty("shareBp") int shareBp,
+            @JsonProperty("shareBp") @SentAs("shareBp") int shareBp,
             @JsonProperty("ramp") Duration ramp,
             @JsonProperty("hold") Duration hold,
             @JsonProperty("max") Duration max)
@@ -239,8 +266,10 @@ public sealed interface Drill {
             @JsonProperty("name") SteeredName name,
             @JsonProperty("cdn") CdnId cdn,
             @JsonProperty("regions") SortedSet<RegionId> regions,
-            @JsonProperty("fault") FailureClass fault,
-            @JsonProperty("lasts") Duration lasts)
+            @JsonProperty("fault") @SentAs("fault") FailureClass fault,
+
+            @JsonProperty("lasts") @SentAs(value = "lastsSeconds", form = SECONDS)
+            Duration lasts)
             implements Drill {
         public static final Duration MAX = Duration.ofHours(DrillTemplate.InjectFault.LASTS_MAX_HOURS);
 
@@ -267,7 +296,7 @@ public sealed interface Drill {
             @JsonProperty("name") SteeredName name,
             @JsonProperty("cdn") CdnId cdn,
             @JsonProperty("regions") SortedSet<RegionId> regions,
-            @JsonProperty("incident") String incident)
+            @JsonProperty("incident") @SentAs("incident") String incident)
             implements Drill {
         public Tabletop {
             regions = copy(regions);
@@ -307,8 +336,12 @@ public sealed interface Drill {
             @JsonProperty("name") SteeredName name,
             @JsonProperty("cdn") CdnId cdn,
             @JsonProperty("regions") SortedSet<RegionId> regions,
-            @JsonProperty("person") Optional<String> person,
-            @JsonProperty("within") Duration within)
+
+            @JsonProperty("person") @SentAs(value = "person", form = IF_PRESENT)
+            Optional<String> person,
+
+            @JsonProperty("within") @SentAs(value = "withinSeconds", form = SECONDS)
+            Duration within)
             implements Drill {
         public Access {
             regions = copy(regions);
@@ -332,14 +365,23 @@ public sealed interface Drill {
      * @param configuration the digest of the last one in that time
      */
     record RealFailover(
-            @JsonProperty("names") List<SteeredName> names,
-            @JsonProperty("namesInAll") int namesInAll,
+            @JsonProperty("names") @SentAs("names") List<SteeredName> names,
+
+            @JsonProperty("namesInAll") @SentAs("namesInAll")
+            int namesInAll,
+
             @JsonProperty("cdn") CdnId cdn,
             @JsonProperty("regions") SortedSet<RegionId> regions,
-            @JsonProperty("exposures") List<Exposure> exposures,
-            @JsonProperty("approvedBy") List<String> approvedBy,
-            @JsonProperty("interventions") List<String> interventions,
-            @JsonProperty("configuration") String configuration)
+            @JsonProperty("exposures") @SentAs("exposures") List<Exposure> exposures,
+
+            @JsonProperty("approvedBy") @SentAs("approvedBy")
+            List<String> approvedBy,
+
+            @JsonProperty("interventions") @SentAs("interventions")
+            List<String> interventions,
+
+            @JsonProperty("configuration") @SentAs("configuration")
+            String configuration)
             implements Drill {
         /** Begins the id of its run. */
         public static final String ID_PREFIX = "failover-";

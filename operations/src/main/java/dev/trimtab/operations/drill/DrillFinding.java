@@ -1,6 +1,9 @@
 package dev.trimtab.operations.drill;
 
+import static dev.trimtab.core.name.SentAs.Form.UNWRAPPED;
+
 import com.fasterxml.jackson.annotation.JsonProperty;
+import dev.trimtab.core.name.SentAs;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.Optional;
@@ -12,22 +15,26 @@ import java.util.Optional;
  * @param task empty for a missed objective that has no owner yet
  */
 public record DrillFinding(
-        @JsonProperty("id") String id,
-        @JsonProperty("text") String text,
-        @JsonProperty("task") Optional<Task> task,
-        @JsonProperty("closed") Optional<Closed> closed) {
+        @JsonProperty("id") @SentAs("id") String id,
+        @JsonProperty("text") @SentAs("text") String text,
+
+        @JsonProperty("task") @SentAs(value = "task", form = UNWRAPPED)
+        Optional<Task> task,
+
+        @JsonProperty("closed") @SentAs(value = "closed", form = UNWRAPPED)
+        Optional<Closed> closed) {
     /** Who must correct it until when, and who has entered that. */
     public record Task(
-            @JsonProperty("owner") String owner,
-            @JsonProperty("due") LocalDate due,
-            @JsonProperty("actor") String actor,
-            @JsonProperty("at") Instant at) {}
+            @JsonProperty("owner") @SentAs("owner") String owner,
+            @JsonProperty("due") @SentAs("due") LocalDate due,
+            @JsonProperty("actor") @SentAs("enteredBy") String actor,
+            @JsonProperty("at") @SentAs("enteredAt") Instant at) {}
 
     /** @param note what was done */
     public record Closed(
-            @JsonProperty("actor") String actor,
-            @JsonProperty("at") Instant at,
-            @JsonProperty("note") String note) {}
+            @JsonProperty("actor") @SentAs("closedBy") String actor,
+            @JsonProperty("at") @SentAs("closedAt") Instant at,
+            @JsonProperty("note") @SentAs("note") String note) {}
 
     /** Where a finding stands. */
     public enum State {
@@ -36,6 +43,7 @@ public record DrillFinding(
         CLOSED
     }
 
+    @SentAs("state")
     public State state() {
         return closed.isPresent() ? State.CLOSED : task.isPresent() ? State.OPEN : State.NEEDS_OWNER;
     }

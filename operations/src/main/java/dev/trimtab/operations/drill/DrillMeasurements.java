@@ -1,9 +1,12 @@
 package dev.trimtab.operations.drill;
 
+import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_ABSENT;
+
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.trimtab.core.name.ImmutableMaps;
 import dev.trimtab.core.name.ProviderId;
+import dev.trimtab.core.name.SentAs;
 import dev.trimtab.core.name.Shares;
 import dev.trimtab.core.verify.Convergence;
 import java.time.Duration;
@@ -34,13 +37,13 @@ public record DrillMeasurements(
         @JsonProperty("detected") Optional<Duration> detected,
         @JsonProperty("decided") Optional<Duration> decided,
         @JsonProperty("accepted") SortedMap<ProviderId, Duration> accepted,
-        @JsonProperty("curve") List<Convergence.Point> curve,
+        @JsonProperty("curve") @SentAs("curve") List<Convergence.Point> curve,
         @JsonProperty("lateBp") Optional<Integer> lateBp,
         @JsonProperty("leftBp") Optional<Integer> leftBp,
         @JsonProperty("movedBp") Optional<Integer> movedBp,
         @JsonProperty("originPeakRps") Optional<Long> originPeakRps,
         @JsonProperty("relapsed") boolean relapsed,
-        @JsonProperty("samples") List<Sample> samples) {
+        @JsonProperty("samples") @SentAs("samples") List<Sample> samples) {
     public static final DrillMeasurements NOTHING =
             new DrillMeasurements(Optional.empty(), Optional.empty(), Optional.empty());
 
@@ -62,10 +65,23 @@ public record DrillMeasurements(
      *
      * @param unmeasured result when nothing was measured
      */
-    public record Objective(String what, Optional<Duration> measured, Duration limit, Result unmeasured) {
+    public record Objective(
+            @JsonProperty("what") String what, Optional<Duration> measured, Duration limit, Result unmeasured) {
+        @JsonProperty("result")
         public Result result() {
             return measured.map(value -> value.compareTo(limit) <= 0 ? Result.MET : Result.MISSED)
                     .orElse(unmeasured);
+        }
+
+        @JsonProperty("limitSeconds")
+        double limitSeconds() {
+            return limit.toMillis() / 1000.0;
+        }
+
+        @JsonProperty("seconds")
+        @JsonInclude(NON_ABSENT)
+        Optional<Double> measuredSeconds() {
+            return measured.map(time -> time.toMillis() / 1000.0);
         }
     }
 

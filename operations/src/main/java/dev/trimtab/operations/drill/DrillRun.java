@@ -1,10 +1,15 @@
 package dev.trimtab.operations.drill;
 
+import static dev.trimtab.core.name.SentAs.Form.IF_PRESENT;
+import static dev.trimtab.core.name.SentAs.Form.UNWRAPPED;
+
 import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.trimtab.core.event.Event;
 import dev.trimtab.core.intervention.Intervention;
 import dev.trimtab.core.name.ImmutableMaps;
 import dev.trimtab.core.name.RegionId;
+import dev.trimtab.core.name.SentAs;
 import dev.trimtab.core.name.Sha256;
 import dev.trimtab.core.name.Shares;
 import java.time.Duration;
@@ -29,23 +34,31 @@ import java.util.stream.Collectors;
  * @param findings those that people have entered; {@link DrillFindings#of} adds the missed objectives
  */
 public record DrillRun(
-        @JsonProperty("id") String id,
+        @JsonProperty("id") @SentAs("id") String id,
         @JsonProperty("revision") long revision,
-        @JsonProperty("drill") Drill drill,
+        @JsonProperty("drill") @SentAs("drill") Drill drill,
         @JsonProperty("limits") DrillLimits limits,
-        @JsonProperty("actor") String actor,
-        @JsonProperty("reason") String reason,
-        @JsonProperty("requestedAt") Instant requestedAt,
-        @JsonProperty("stage") Stage stage,
-        @JsonProperty("since") Instant since,
+        @JsonProperty("actor") @SentAs("actor") String actor,
+        @JsonProperty("reason") @SentAs("reason") String reason,
+        @JsonProperty("requestedAt") @SentAs("requestedAt") Instant requestedAt,
+        @JsonProperty("stage") @SentAs("stage") Stage stage,
+        @JsonProperty("since") @SentAs("since") Instant since,
         @JsonProperty("renewedAt") Instant renewedAt,
-        @JsonProperty("before") SortedMap<RegionId, Shares> before,
-        @JsonProperty("during") SortedMap<RegionId, Shares> during,
-        @JsonProperty("ending") Optional<DrillOutcome> outcome,
-        @JsonProperty("measured") DrillMeasurements measured,
-        @JsonProperty("timeline") List<Entry> timeline,
+        @JsonProperty("before") @SentAs("before") SortedMap<RegionId, Shares> before,
+        @JsonProperty("during") @SentAs("during") SortedMap<RegionId, Shares> during,
+
+        @JsonProperty("ending") @SentAs(value = "ending", form = IF_PRESENT)
+        Optional<DrillOutcome> outcome,
+
+        @JsonProperty("measured") @SentAs(value = "measured", form = UNWRAPPED)
+        DrillMeasurements measured,
+
+        @JsonProperty("timeline") @SentAs("timeline") List<Entry> timeline,
         @JsonProperty("approval") Optional<DrillApproval> approval,
-        @JsonProperty("pause") Optional<Pause> pause,
+
+        @JsonProperty("pause") @SentAs(value = "pause", form = UNWRAPPED)
+        Optional<Pause> pause,
+
         @JsonProperty("findings") List<DrillFinding> findings) {
     /** Longer than a change of leaders takes, and short enough for users who are moved without need. */
     public static final Duration LEASE = Duration.ofSeconds(60);
@@ -84,7 +97,7 @@ public record DrillRun(
      */
     public record Pause(
             @JsonProperty("since") Instant since,
-            @JsonProperty("until") Instant until) {}
+            @JsonProperty("until") @SentAs("pausedUntil") Instant until) {}
 
     /** Result of a run. */
     public enum Verdict {
@@ -180,6 +193,7 @@ public record DrillRun(
     }
 
     /** Empty while the run has not ended. */
+    @SentAs(value = "verdict", form = IF_PRESENT)
     public Optional<Verdict> verdict() {
         return ended() ? outcome.map(this::verdict) : Optional.empty();
     }
@@ -199,6 +213,7 @@ public record DrillRun(
         };
     }
 
+    @SentAs("objectives")
     public List<DrillMeasurements.Objective> objectives() {
         return DrillResults.objectives(this);
     }
@@ -377,5 +392,24 @@ public record DrillRun(
                 timeline.add(new Entry(at, sentence));
             }
         }
+    }
+
+    @SentAs("figures")
+    List<DrillResults.Figure> figures() {
+        return DrillResults.figures(this);
+    }
+
+    @SentAs("findings")
+    List<DrillFinding> allFindings() {
+        return DrillFindings.of(this);
+    }
+
+    record ApprovalOfPlan(
+            @JsonProperty("plan") String plan,
+            @JsonUnwrapped DrillApproval approval) {}
+
+    @SentAs(value = "approval", form = IF_PRESENT)
+    Optional<ApprovalOfPlan> approvalOfPlan() {
+        return approval.map(needed -> new ApprovalOfPlan(plan(), needed));
     }
 }

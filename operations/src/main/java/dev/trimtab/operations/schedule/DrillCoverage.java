@@ -1,5 +1,9 @@
 package dev.trimtab.operations.schedule;
 
+import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_ABSENT;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.trimtab.core.name.SteeredName;
 import dev.trimtab.core.spec.DrillSchedule;
 import dev.trimtab.core.spec.DrillTemplate;
@@ -38,7 +42,23 @@ public final class DrillCoverage {
      * @param overdue whether a schedule was due more than a day ago, and no run has passed since then, or within its minimum gap before
      */
     public record Cell(
-            SteeredName name, Drill.Kind kind, Optional<DrillRun> passed, Optional<Instant> next, boolean overdue) {}
+            SteeredName name,
+            @JsonProperty("kind") Drill.Kind kind,
+            Optional<DrillRun> passed,
+            @JsonProperty("nextAt") @JsonInclude(NON_ABSENT) Optional<Instant> next,
+            @JsonProperty("overdue") boolean overdue) {
+        @JsonProperty("lastPassedAt")
+        @JsonInclude(NON_ABSENT)
+        Optional<Instant> lastPassedAt() {
+            return passed.map(DrillRun::requestedAt);
+        }
+
+        @JsonProperty("run")
+        @JsonInclude(NON_ABSENT)
+        Optional<String> passedRunId() {
+            return passed.map(DrillRun::id);
+        }
+    }
 
     private record Key(SteeredName name, Drill.Kind kind) {}
 

@@ -1,5 +1,8 @@
 package dev.trimtab.operations.status;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonPropertyOrder;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.trimtab.core.event.Event;
 import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.RegionId;
@@ -8,6 +11,7 @@ import dev.trimtab.core.status.RoundView;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -23,16 +27,20 @@ import java.util.stream.Stream;
  * @param action what Trimtab did about it, or would do; may be empty
  * @param waitsFor what Trimtab waits for, or what stops it; may be empty
  */
+@JsonPropertyOrder({"id"})
 public record ActiveProblem(
-        Type type,
+        @JsonProperty("type") Type type,
         String subject,
-        Event.Severity severity,
-        Affected affected,
-        Optional<Instant> since,
-        String what,
-        String action,
-        String waitsFor,
-        Remedy remedy) {
+        @JsonProperty("severity") Event.Severity severity,
+        @JsonUnwrapped Affected affected,
+        @JsonProperty("since") Optional<Instant> since,
+        @JsonProperty("what") String what,
+        @JsonProperty("action") String action,
+        @JsonProperty("waitsFor") String waitsFor,
+        @JsonProperty("request") Remedy remedy) {
+    /** The API lists at most this many names, because there can be thousands. */
+    static final int LISTED_NAMES_MAX = 100;
+
     /** With fewer errors, most users of a name notice nothing, and nobody is notified. */
     static final int FEW_BP = 400;
 
@@ -130,14 +138,24 @@ public record ActiveProblem(
      */
     public record Affected(
             SortedSet<SteeredName> names,
-            SortedSet<CdnId> cdns,
-            SortedSet<RegionId> regions,
-            Optional<Integer> shareBp,
-            int errorsBp) {
+            @JsonProperty("cdns") SortedSet<CdnId> cdns,
+            @JsonProperty("regions") SortedSet<RegionId> regions,
+            @JsonProperty("shareBp") Optional<Integer> shareBp,
+            @JsonProperty("errorsBp") int errorsBp) {
         public Affected {
             names = Collections.unmodifiableSortedSet(new TreeSet<>(names));
             cdns = Collections.unmodifiableSortedSet(new TreeSet<>(cdns));
             regions = Collections.unmodifiableSortedSet(new TreeSet<>(regions));
+        }
+
+        @JsonProperty("names")
+        List<SteeredName> listedNames() {
+            return names.stream().limit(LISTED_NAMES_MAX).toList();
+        }
+
+        @JsonProperty("namesInAll")
+        int namesInAll() {
+            return names.size();
         }
     }
 
@@ -174,17 +192,20 @@ public record ActiveProblem(
     }
 
     /** The same problem has the same id on every controller, as long as it lasts. */
+    @JsonProperty("id")
     public String id() {
         return subject.isEmpty() ? type.word() : type.word() + "/" + subject;
     }
 
     /** The whole message in one paragraph, without full stop. */
+    @JsonProperty("sentence")
     public String sentence() {
         String help = help();
         return text() + (help.isEmpty() ? "" : ". What helps: " + help);
     }
 
     /** What helps; for several names, whether each needs its own command. */
+    @JsonProperty("help")
     public String help() {
         int others = affected.names().size() - 1;
         return remedy.text()
@@ -196,5 +217,15 @@ public record ActiveProblem(
     /** The message without the remedy. */
     public String text() {
         return Stream.of(what, action, waitsFor).filter(part -> !part.isEmpty()).collect(Collectors.joining(". "));
+    }
+
+    @JsonProperty("command")
+    String command() {
+        return remedy.command();
+    }
+
+    @JsonProperty("runbook")
+    String runbookPath() {
+        return "/runbooks/" + runbook();
     }
 }

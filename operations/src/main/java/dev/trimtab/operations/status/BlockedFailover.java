@@ -1,5 +1,7 @@
 package dev.trimtab.operations.status;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.trimtab.core.event.Event;
 import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.RegionId;
@@ -42,16 +44,16 @@ import java.util.stream.Collectors;
  * @param at when this was so
  */
 public record BlockedFailover(
-        Blocker blocker,
+        @JsonUnwrapped Blocker blocker,
         SortedSet<SteeredName> names,
         SortedSet<RegionId> regions,
-        SortedSet<CdnId> cdns,
+        @JsonProperty("cdns") SortedSet<CdnId> cdns,
         int leastBp,
-        int shareBp,
+        @JsonProperty("shareBp") int shareBp,
         String growth,
         int partBp,
         int errorsBp,
-        Instant since,
+        @JsonProperty("since") Instant since,
         String cause,
         String plan,
         Instant at) {
@@ -258,11 +260,13 @@ public record BlockedFailover(
     }
 
     /** Whether this pages an operator. */
+    @JsonProperty("pages")
     public boolean pages() {
         return blocker.kind().pages();
     }
 
     /** The message for operators: who is affected and since when, what blocks the failover, and how to lift it. */
+    @JsonProperty("sentence")
     public String sentence() {
         return problem().sentence();
     }
@@ -319,5 +323,15 @@ public record BlockedFailover(
         return still.isEmpty()
                 ? Sentence.UNBLOCKED.with("names", Phrases.names(names))
                 : Sentence.STILL_BLOCKED.with("names", Phrases.names(still));
+    }
+
+    @JsonProperty("names")
+    List<SteeredName> listedNames() {
+        return names.stream().limit(ActiveProblem.LISTED_NAMES_MAX).toList();
+    }
+
+    @JsonProperty("namesInAll")
+    int namesInAll() {
+        return names.size();
     }
 }

@@ -1,5 +1,6 @@
 package dev.trimtab.operations.status;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.trimtab.operations.alert.Alert;
 import dev.trimtab.operations.text.Sentence;
 import java.util.Arrays;
@@ -11,7 +12,11 @@ import java.util.Arrays;
  * @param why one sentence without full stop, with numbers: who or what blocks the failover
  * @param lift what lifts it
  */
-public record Blocker(Kind kind, String id, String why, Remedy lift) {
+public record Blocker(
+        @JsonProperty("blocker") Kind kind,
+        @JsonProperty("id") String id,
+        @JsonProperty("why") String why,
+        Remedy lift) {
     /** All possible causes. */
     public enum Kind {
         FREEZE("freeze", Sentence.FREEZE),
@@ -88,5 +93,10 @@ public record Blocker(Kind kind, String id, String why, Remedy lift) {
     /** Identifies the cause, independent of the names that it affects. */
     public String key() {
         return id.isEmpty() ? kind.word() : kind.word() + " " + id;
+    }
+
+    @JsonProperty("lift")
+    String liftText() {
+        return lift.text();
     }
 }

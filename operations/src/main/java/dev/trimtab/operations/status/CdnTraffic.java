@@ -1,5 +1,7 @@
 package dev.trimtab.operations.status;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.trimtab.core.event.Event;
 import dev.trimtab.core.health.Verdict;
 import dev.trimtab.core.name.CdnId;
@@ -25,7 +27,11 @@ import java.util.Optional;
  *     misses of the edges
  * @param sentence the figures, why others are missing, and whether they contradict the probes
  */
-public record CdnTraffic(CdnId cdn, CdnReadings readings, Optional<Integer> shareBp, String sentence) {
+public record CdnTraffic(
+        @JsonProperty("cdn") CdnId cdn,
+        @JsonUnwrapped CdnReadings readings,
+        @JsonProperty("shareBp") Optional<Integer> shareBp,
+        @JsonProperty("sentence") String sentence) {
     /** For each target of the name that has signals. */
     public static List<CdnTraffic> of(RoundView round, NameView name) {
         List<CdnId> targets =

@@ -29,7 +29,12 @@ import java.util.function.Predicate;
  * @param more number of further services
  * @param incidents present problems, the worst first
  */
-public record PublicStatus(Instant at, State state, List<Service> services, int more, List<Incident> incidents) {
+public record PublicStatus(
+        @JsonProperty("asOf") Instant at,
+        @JsonProperty("state") State state,
+        @JsonProperty("services") List<Service> services,
+        @JsonProperty("moreServices") int more,
+        @JsonProperty("incidents") List<Incident> incidents) {
     /** Limits the page to a readable size. Services with problems come first. */
     public static final int SERVICES_MAX = 200;
 
@@ -78,7 +83,12 @@ public record PublicStatus(Instant at, State state, List<Service> services, int 
      * @param hosts some of them
      * @param inAll total number
      */
-    public record Incident(State state, Optional<Instant> since, List<HostName> hosts, int inAll, String sentence) {}
+    public record Incident(
+            @JsonProperty("state") State state,
+            @JsonProperty("since") Optional<Instant> since,
+            @JsonProperty("hosts") List<HostName> hosts,
+            @JsonProperty("hostsInAll") int inAll,
+            @JsonProperty("sentence") String sentence) {}
 
     public PublicStatus {
         services = List.copyOf(services);

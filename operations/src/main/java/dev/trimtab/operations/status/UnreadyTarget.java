@@ -1,5 +1,6 @@
 package dev.trimtab.operations.status;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.trimtab.core.event.Event;
 import dev.trimtab.core.health.Verdict;
 import dev.trimtab.core.name.CdnId;
@@ -35,7 +36,13 @@ import java.util.TreeSet;
  * @param names affected names
  * @param sentence without full stop; the status uses the same one
  */
-public record UnreadyTarget(CdnId cdn, Kind kind, SortedSet<SteeredName> names, String sentence) {
+public record UnreadyTarget(
+        @JsonProperty("cdn") CdnId cdn,
+        @JsonProperty("kind") Kind kind,
+        SortedSet<SteeredName> names,
+        @JsonProperty("sentence") String sentence) {
+    private static final int LISTED_NAMES_MAX = 20;
+
     /** A certificate that ends within this time needs attention. It is still valid, so no users are moved. */
     public static final Duration CERTIFICATE_ENDS_SOON = Duration.ofDays(21);
 
@@ -260,5 +267,15 @@ public record UnreadyTarget(CdnId cdn, Kind kind, SortedSet<SteeredName> names, 
         return sample.title().isEmpty()
                 ? (sample.contentType().isEmpty() ? "a page without a type" : sample.contentType())
                 : "a page titled \"" + sample.title() + "\"";
+    }
+
+    @JsonProperty("names")
+    List<SteeredName> listedNames() {
+        return names.stream().limit(LISTED_NAMES_MAX).toList();
+    }
+
+    @JsonProperty("namesInAll")
+    int namesInAll() {
+        return names.size();
     }
 }

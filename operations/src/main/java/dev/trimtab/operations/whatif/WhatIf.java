@@ -1,5 +1,8 @@
 package dev.trimtab.operations.whatif;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonPropertyOrder;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.trimtab.core.control.NameState;
 import dev.trimtab.core.control.Reconciler;
 import dev.trimtab.core.health.Verdict;
@@ -57,14 +60,17 @@ public final class WhatIf {
 
     /** Shares by region: before the failure, after the first decision, and after the last change. */
     public record Course(
-            SortedMap<RegionId, Shares> before,
-            SortedMap<RegionId, Shares> atOnce,
-            SortedMap<RegionId, Shares> settled) {}
+            @JsonProperty("before") SortedMap<RegionId, Shares> before,
+            @JsonProperty("atOnce") SortedMap<RegionId, Shares> atOnce,
+            @JsonProperty("settled") SortedMap<RegionId, Shares> settled) {}
 
     /** A failure of one component. */
+    @JsonPropertyOrder({"kind"})
     public sealed interface Failure {
         /** A CDN fails, everywhere or for the users of one region. */
-        record OfCdn(CdnId cdn, Optional<RegionId> region) implements Failure {
+        record OfCdn(
+                @JsonProperty("cdn") CdnId cdn,
+                @JsonProperty("region") Optional<RegionId> region) implements Failure {
             @Override
             public String toString() {
                 return cdn + region.map(it -> " in " + it).orElse("");
@@ -80,11 +86,20 @@ public final class WhatIf {
         }
 
         /** The API of a DNS provider fails. */
-        record OfProvider(ProviderId provider) implements Failure {
+        record OfProvider(@JsonProperty("provider") ProviderId provider) implements Failure {
             @Override
             public String toString() {
                 return "provider " + provider;
             }
+        }
+
+        @JsonProperty("kind")
+        default String kind() {
+            return switch (this) {
+                case OfCdn cdn -> "cdn";
+                case OfOrigin origin -> "origin";
+                case OfProvider provider -> "provider";
+            };
         }
     }
 
@@ -99,13 +114,13 @@ public final class WhatIf {
      * @param notes further remarks
      */
     public record Row(
-            SteeredName name,
-            Failure failure,
-            Course course,
+            @JsonProperty("name") SteeredName name,
+            @JsonProperty("failure") Failure failure,
+            @JsonUnwrapped Course course,
             Optional<RuleResult> heldBy,
-            Optional<Duration> settledAfter,
-            Optional<Duration> restoredAfter,
-            List<String> notes) {
+            @JsonProperty("settledAfterSeconds") Optional<Duration> settledAfter,
+            @JsonProperty("restoredAfterSeconds") Optional<Duration> restoredAfter,
+            @JsonProperty("notes") List<String> notes) {
         /**
          * A copy that waits for resolvers; the same row when the failure moves no users.
          *
@@ -122,6 +137,11 @@ public final class WhatIf {
                     + source;
             List<String> more = Stream.concat(notes.stream(), Stream.of(note)).toList();
             return new Row(name, failure, course, heldBy, moved.or(() -> settledAfter), restoredAfter, more);
+        }
+
+        @JsonProperty("ruling")
+        RuleResult.Ruling ruling() {
+            return RuleResult.Ruling.of(heldBy);
         }
     }
 

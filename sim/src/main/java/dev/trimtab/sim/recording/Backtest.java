@@ -1,5 +1,6 @@
 package dev.trimtab.sim.recording;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.trimtab.core.name.ProviderId;
 import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.name.Shares;
@@ -228,11 +229,11 @@ public final class Backtest {
      * @param notes differences between configurations and recording, and lost reports
      */
     public record Result(
-            Optional<Instant> from,
-            Instant to,
+            @JsonProperty("from") Optional<Instant> from,
+            @JsonProperty("to") Instant to,
             Optional<BacktestResult> published,
-            Map<String, BacktestResult> replays,
-            List<String> notes) {}
+            @JsonProperty("configurations") Map<String, BacktestResult> replays,
+            @JsonProperty("notes") List<String> notes) {}
 
     /** Returns the result. Call it once after the last file. */
     public Result result() {

@@ -9,6 +9,8 @@ import dev.trimtab.core.plan.Move;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
  * The result of one configuration in a backtest.
@@ -20,13 +22,13 @@ import java.util.Optional;
  * @param failedProbeMinutes minutes of share multiplied by the ratio of failed probes: an estimate of bad user-minutes
  */
 public record BacktestResult(
-        List<ReportedEvent> verdicts,
-        List<Moved> moves,
-        int writes,
-        List<ReportedEvent> held,
-        List<ReportedEvent> alarms,
-        double unhealthyShareMinutes,
-        double failedProbeMinutes) {
+        @JsonProperty("verdicts") List<ReportedEvent> verdicts,
+        @JsonProperty("moves") List<Moved> moves,
+        @JsonProperty("dnsWrites") int writes,
+        @JsonProperty("held") List<ReportedEvent> held,
+        @JsonProperty("alarms") List<ReportedEvent> alarms,
+        @JsonProperty("unhealthyShareMinutes") double unhealthyShareMinutes,
+        @JsonProperty("failedLookMinutes") double failedProbeMinutes) {
     /** An event and its sentence. */
     public record ReportedEvent(
             @JsonProperty("at") Instant at,
@@ -46,7 +48,19 @@ public record BacktestResult(
      * @param move empty if the recording does not contain it
      */
     public record Moved(
-            Instant at, SteeredName name, Optional<Move> move, String because, List<Change> changes, Right right) {}
+            @JsonProperty("at") Instant at,
+            @JsonProperty("name") SteeredName name,
+            @JsonProperty("move") Optional<Move> move,
+            @JsonProperty("because") String because,
+            List<Change> changes,
+            @JsonProperty("right") Right right) {
+        @JsonProperty("regions")
+        SortedMap<RegionId, Change> byRegion() {
+            TreeMap<RegionId, Change> regions = new TreeMap<>();
+            changes.forEach(change -> regions.put(change.region(), change));
+            return regions;
+        }
+    }
 
     /** Whether a failover left a failing target. */
     public enum Right {
@@ -66,15 +80,22 @@ public record BacktestResult(
         alarms = List.copyOf(alarms);
     }
 
+    @JsonProperty("falseMoves")
     public long falseMoves() {
         return count(Right.FALSE);
     }
 
+    @JsonProperty("undecidableMoves")
     public long undecidableMoves() {
         return count(Right.UNDECIDABLE);
     }
 
     private long count(Right right) {
         return moves.stream().filter(move -> move.right() == right).count();
+    }
+
+    @JsonProperty("verdictChanges")
+    int verdictChanges() {
+        return verdicts.size();
     }
 }

@@ -1,16 +1,23 @@
 package dev.trimtab.sim.render;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.databind.BeanDescription;
 import com.fasterxml.jackson.databind.JsonSerializer;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.PropertyName;
 import com.fasterxml.jackson.databind.SerializationConfig;
 import com.fasterxml.jackson.databind.SerializerProvider;
 import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
+import com.fasterxml.jackson.databind.introspect.Annotated;
+import com.fasterxml.jackson.databind.introspect.AnnotatedMember;
+import com.fasterxml.jackson.databind.introspect.JacksonAnnotationIntrospector;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.ser.BeanPropertyWriter;
 import com.fasterxml.jackson.databind.ser.BeanSerializerModifier;
+import com.fasterxml.jackson.databind.util.NameTransformer;
 import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
 import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.HostName;
@@ -18,38 +25,33 @@ import dev.trimtab.core.name.Network;
 import dev.trimtab.core.name.ProbeId;
 import dev.trimtab.core.name.ProviderId;
 import dev.trimtab.core.name.RegionId;
+import dev.trimtab.core.name.SentAs;
 import dev.trimtab.core.name.Shares;
 import dev.trimtab.core.name.SteeredName;
 import dev.trimtab.core.name.VantageId;
 import dev.trimtab.core.records.Generation;
 import java.io.IOException;
-import java.lang.invoke.MethodType;
-import java.lang.reflect.Method;
-import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.RecordComponent;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
-import java.util.LinkedHashMap;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Tells Jackson how to write records for other programs, in the API and in the output of commands. Names and times are texts,
- * constants are words, shares are basis points, and an empty {@code Optional} is null. Of a record, only the components with a
- * {@link JsonProperty} are written, so renaming one does not change the output. Stored records have that annotation on every component.
- * Where the output needs fewer fields or another shape, {@link #fields} describes it.
+ * constants are words, shares are basis points, and an empty {@code Optional} is null. Of a record, only the components and methods with a
+ * {@link JsonProperty} or a {@link SentAs} are written, so renaming one does not change the output.
  */
 public final class JsonOutput {
     private final SimpleModule forms = new SimpleModule();
-    private final List<Computed> computed = new ArrayList<>();
-
-    private record Computed(Class<?> type, String name, Function<Object, @Nullable Object> value) {}
 
     public JsonOutput() {
         for (Class<?> type : List.of(
@@ -79,140 +81,123 @@ public final class JsonOutput {
 
     /** Writes another value in place of each value of a type. */
     public <T> JsonOutput as(Class<T> type, Function<T, @Nullable Object> form) {
-        forms.addSerializer(type, new JsonSerializer<>() {
-            @Override
-            public void serialize(T value, JsonGenerator out, SerializerProvider others) throws IOException {
-                others.defaultSerializeValue(form.apply(value), out);
-            }
-        });
+        forms.addSerializer(type, writing(form));
         return this;
-    }
-
-    /** Lets later {@link #fields} use a function like a method of this type. It must be the last one of a field. */
-    public <T> JsonOutput computed(Class<T> type, String name, Function<T, @Nullable Object> value) {
-        computed.add(new Computed(type, name, owner -> value.apply(type.cast(owner))));
-        return this;
-    }
-
-    /**
-     * Names the fields of a record, separated by spaces. Its annotations are ignored then.
-     *
-     * <ul>
-     *   <li>{@code since} is the result of the method with this name, and {@code cdn=target.cdn} that of other methods.
-     *   <li>{@code until?} is left out when it is empty.
-     *   <li>{@code region*} is a selection, where none means all: {@code "*"}, or {@code ["*"]} for a collection.
-     *   <li>{@code state:out} is always this text.
-     * </ul>
-     *
-     * @throws IllegalArgumentException when the record has no such method
-     */
-    public JsonOutput fields(Class<? extends Record> type, String fields) {
-        List<Field> all = Arrays.stream(fields.split(" ", -1))
-                .map(field -> Field.of(type, field, computed))
-                .toList();
-        return as(type, record -> {
-            Map<String, @Nullable Object> values = new LinkedHashMap<>();
-            for (Field field : all) {
-                Object value = field.value.apply(record);
-                if (value != null || !field.optional) {
-                    values.put(field.name, value);
-                }
-            }
-            return values;
-        });
     }
 
     public ObjectMapper mapper() {
         // Otherwise the decimal 100 would become 1E+2.
         return new ObjectMapper()
                 .configure(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES, false)
+                .setAnnotationIntrospector(new WithSentAs())
                 .registerModules(forms, new Jdk8Module());
     }
 
-    private static @Nullable Object content(@Nullable Object value) {
-        return value instanceof Optional<?> optional ? optional.orElse(null) : value;
+    private static <T> JsonSerializer<T> writing(Function<T, @Nullable Object> form) {
+        return new JsonSerializer<>() {
+            @Override
+            public void serialize(T value, JsonGenerator out, SerializerProvider others) throws IOException {
+                others.defaultSerializeValue(form.apply(value), out);
+            }
+        };
+    }
+
+    /** Reads {@link SentAs} like Jackson's own annotations. {@link OnlyAnnotated} gives the name, because a stored field may have it, too. */
+    private static final class WithSentAs extends JacksonAnnotationIntrospector {
+        @Override
+        public @Nullable PropertyName findNameForSerialization(Annotated member) {
+            PropertyName stored = super.findNameForSerialization(member);
+            return stored == null && member.hasAnnotation(SentAs.class) ? PropertyName.USE_DEFAULT : stored;
+        }
+
+        @Override
+        public JsonInclude.Value findPropertyInclusion(Annotated member) {
+            return form(member) == SentAs.Form.IF_PRESENT
+                    ? JsonInclude.Value.empty().withValueInclusion(JsonInclude.Include.NON_ABSENT)
+                    : super.findPropertyInclusion(member);
+        }
+
+        @Override
+        public @Nullable NameTransformer findUnwrappingNameTransformer(AnnotatedMember member) {
+            return form(member) == SentAs.Form.UNWRAPPED
+                    ? NameTransformer.NOP
+                    : super.findUnwrappingNameTransformer(member);
+        }
+
+        @Override
+        public @Nullable Object findSerializer(Annotated member) {
+            return switch (form(member)) {
+                case SECONDS -> writing((Duration time) -> time.toMillis() / 1000.0);
+                case STAR_IF_EMPTY -> writing(WithSentAs::starIfEmpty);
+                case PLAIN, IF_PRESENT, UNWRAPPED -> super.findSerializer(member);
+            };
+        }
+
+        private static SentAs.Form form(Annotated member) {
+            SentAs sent = member.getAnnotation(SentAs.class);
+            return sent == null ? SentAs.Form.PLAIN : sent.form();
+        }
+
+        private static Object starIfEmpty(Object selected) {
+            return switch (selected) {
+                case Collection<?> several when several.isEmpty() -> List.of("*");
+                case Optional<?> one when one.isEmpty() -> "*";
+                default -> selected;
+            };
+        }
     }
 
     private static final class OnlyAnnotated extends BeanSerializerModifier {
         @Override
         public List<BeanPropertyWriter> changeProperties(
                 SerializationConfig config, BeanDescription type, List<BeanPropertyWriter> fields) {
-            fields.removeIf(field -> field.getAnnotation(JsonProperty.class) == null);
-            if (fields.isEmpty()
-                    || fields.stream()
-                            .anyMatch(field -> field.getAnnotation(JsonProperty.class)
-                                    .value()
-                                    .isEmpty())) {
+            if (fields.stream().anyMatch(field -> field.getAnnotation(SentAs.class) != null)) {
+                fields.removeIf(field -> field.getAnnotation(SentAs.class) == null);
+                fields.replaceAll(field -> field.isUnwrapping() ? field : new WithSentName(field));
+                return fields;
+            }
+            fields.removeIf(field -> field.getAnnotation(JsonProperty.class) == null && !field.isUnwrapping());
+            if (fields.isEmpty() || fields.stream().anyMatch(OnlyAnnotated::lacksName)) {
                 throw new IllegalStateException(type.getBeanClass() + " needs the names of its fields: @JsonProperty");
             }
             return fields;
         }
+
+        private static boolean lacksName(BeanPropertyWriter field) {
+            return !field.isUnwrapping()
+                    && field.getAnnotation(JsonProperty.class).value().isEmpty();
+        }
+
+        /**
+         * First the fields in {@code @JsonPropertyOrder}, then the components, then the methods by name. The JVM lists methods in
+         * any order, but the ETag of an answer must be the same on all controllers.
+         */
+        @Override
+        public List<BeanPropertyWriter> orderProperties(
+                SerializationConfig config, BeanDescription type, List<BeanPropertyWriter> fields) {
+            JsonPropertyOrder order = type.getClassAnnotations().get(JsonPropertyOrder.class);
+            List<String> first = order == null ? List.of() : List.of(order.value());
+            List<String> components = Stream.ofNullable(type.getBeanClass().getRecordComponents())
+                    .flatMap(Arrays::stream)
+                    .map(RecordComponent::getName)
+                    .toList();
+            fields.sort(Comparator.<BeanPropertyWriter>comparingInt(field -> indexOrEnd(first, field.getName()))
+                    .thenComparingInt(
+                            field -> indexOrEnd(components, field.getMember().getName()))
+                    .thenComparing(BeanPropertyWriter::getName));
+            return fields;
+        }
+
+        private static int indexOrEnd(List<String> names, String name) {
+            return names.contains(name) ? names.indexOf(name) : names.size();
+        }
     }
 
-    private record Field(String name, boolean optional, Function<Object, @Nullable Object> value) {
-        static Field of(Class<?> type, String field, List<Computed> computed) {
-            String name = field.replaceFirst("[?*=:].*", "");
-            if (field.contains(":")) {
-                return new Field(name, false, record -> field.substring(name.length() + 1));
-            }
-            List<Function<Object, @Nullable Object>> path = new ArrayList<>();
-            Class<?> owner = type;
-            for (String step : (field.contains("=") ? field.replaceFirst(".*=", "") : name).split("\\.", -1)) {
-                Optional<Computed> function = find(computed, owner, step);
-                if (function.isPresent()) {
-                    path.add(function.get().value());
-                    owner = Object.class;
-                    continue;
-                }
-                Method method;
-                try {
-                    method = owner.getMethod(step);
-                } catch (NoSuchMethodException renamed) {
-                    throw new IllegalArgumentException(
-                            owner + " has no method " + step + " for the field " + name, renamed);
-                }
-                // The record need not be public.
-                method.setAccessible(true);
-                path.add(value -> call(method, value));
-                owner = method.getGenericReturnType() instanceof ParameterizedType generic
-                                && generic.getRawType() == Optional.class
-                                && generic.getActualTypeArguments()[0] instanceof Class<?> content
-                        ? content
-                        : MethodType.methodType(method.getReturnType()).wrap().returnType();
-            }
-            if (field.contains("*")) {
-                return new Field(name, false, record -> orAll(follow(path, record)));
-            }
-            return new Field(name, field.contains("?"), record -> follow(path, record));
-        }
-
-        private static Object orAll(@Nullable Object selected) {
-            if (selected instanceof Collection<?> several && several.isEmpty()) {
-                return List.of("*");
-            }
-            return selected == null ? "*" : selected;
-        }
-
-        private static Optional<Computed> find(List<Computed> computed, Class<?> owner, String name) {
-            return computed.stream()
-                    .filter(one -> one.name().equals(name) && one.type().isAssignableFrom(owner))
-                    .findFirst();
-        }
-
-        private static @Nullable Object follow(List<Function<Object, @Nullable Object>> path, Object record) {
-            Object value = record;
-            for (Function<Object, @Nullable Object> step : path) {
-                value = value == null ? null : content(step.apply(value));
-            }
-            return value;
-        }
-
-        private static @Nullable Object call(Method method, Object owner) {
-            try {
-                return method.invoke(owner);
-            } catch (ReflectiveOperationException failed) {
-                throw new IllegalStateException(method + " failed", failed);
-            }
+    private static final class WithSentName extends BeanPropertyWriter {
+        WithSentName(BeanPropertyWriter field) {
+            super(
+                    field,
+                    PropertyName.construct(field.getAnnotation(SentAs.class).value()));
         }
     }
 }

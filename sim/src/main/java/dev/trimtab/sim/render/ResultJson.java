@@ -1,6 +1,11 @@
 package dev.trimtab.sim.render;
 
+import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_ABSENT;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonIncludeProperties;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -8,6 +13,7 @@ import dev.trimtab.core.health.Verdict;
 import dev.trimtab.core.health.Vote;
 import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.RegionId;
+import dev.trimtab.core.name.Shares;
 import dev.trimtab.core.plan.Plan;
 import dev.trimtab.core.safety.Decision;
 import dev.trimtab.core.safety.RuleResult;
@@ -34,110 +40,98 @@ public final class ResultJson {
     /** Decimals of a score; more would only show rounding errors. */
     private static final int DECIMALS = 3;
 
-    // If you rename a component of one of these records, every test of a result fails until you name it here.
-    private static final ObjectMapper REPLAYS = new JsonOutput()
-            .as(Double.class, ResultJson::rounded)
-            .fields(
-                    ReplayRun.Score.class,
-                    "badUserMinutes relief90Minutes=relief dnsWrites falseMoves peakOriginLoadRatio"
-                            + " invariantBrokenMinutes")
-            .mapper();
+    private static final ObjectMapper RESULTS =
+            new JsonOutput().as(Duration.class, Duration::toSeconds).mapper();
 
-    private static final ObjectMapper MOMENTS = new JsonOutput()
-            .fields(
-                    Moment.class,
-                    "id=snapshot.script.id variant at=snapshot.at defaultRegion=snapshot.defaultRegion inForce decision")
-            .fields(
-                    Decided.class,
-                    "at disposition=decision.disposition because=decision.because text=explanation.text"
-                            + " plan=decision.wanted rules=decision.rules verdicts")
-            .as(Plan.class, Explained::of)
-            .fields(Explained.class, "digest=plan.digest shares=plan.shares reasons")
-            .fields(RuleResult.class, "rule result=outcome numbers=reason lifts")
-            .fields(Verdict.class, "state since attribution reason votes")
-            .fields(Vote.class, "vantage network state reason")
+    private static final ObjectMapper REPLAYS = new JsonOutput()
+            .as(double.class, ResultJson::rounded)
+            .as(Double.class, ResultJson::rounded)
             .mapper();
 
     private static final ObjectMapper BACKTESTS = new JsonOutput()
-            .as(Double.class, value -> BigDecimal.valueOf(value).setScale(DECIMALS, RoundingMode.HALF_UP))
-            .fields(
-                    Backtested.class,
-                    "from=result.from to=result.to reports recorded? configurations=result.replays notes=result.notes")
-            .fields(Recorded.class, "moves=result.moves failedLookMinutes=result.failedProbeMinutes")
-            .fields(
-                    BacktestResult.class,
-                    "verdictChanges=verdicts.size dnsWrites=writes falseMoves undecidableMoves"
-                            + " unhealthyShareMinutes failedLookMinutes=failedProbeMinutes moves verdicts held alarms")
-            .as(BacktestResult.Moved.class, Moved::of)
-            .fields(
-                    Moved.class,
-                    "at=moved.at name=moved.name move=moved.move because=moved.because right=moved.right regions")
+            .as(double.class, value -> BigDecimal.valueOf(value).setScale(DECIMALS, RoundingMode.HALF_UP))
             .mapper();
 
-    private static final ObjectMapper TRIALS = new JsonOutput()
-            .fields(
-                    TrialReport.class,
-                    "from to sparedMinutes=spared lostMinutes=lost names moves movesDuringInterventions=intervened"
-                            + " pages unknown")
-            .fields(
-                    TrialReport.Name.class,
-                    "name watchedSeconds=watched.toSeconds failingMinutes=onFailing"
-                            + " failingMinutesWithAutomation=onFailingPlanned")
-            .fields(TrialReport.Page.class, "at ended alert severity sentence names")
-            .mapper();
+    /** A past decision has fewer fields than one in the API, and one other name. */
+    private static final ObjectMapper MOMENTS = new JsonOutput()
+            .mapper()
+            .addMixIn(Verdict.class, BriefVerdict.class)
+            .addMixIn(Vote.class, BriefVote.class)
+            .addMixIn(RuleResult.class, OutcomeAsResult.class);
 
-    private static final ObjectMapper WHAT_IF = new JsonOutput()
-            .as(Duration.class, Duration::toSeconds)
-            .fields(
-                    WhatIf.Row.class,
-                    "name failure before=course.before atOnce=course.atOnce settled=course.settled"
-                            + " settledAfterSeconds=settledAfter restoredAfterSeconds=restoredAfter ruling=heldBy notes")
-            .fields(WhatIf.Failure.OfCdn.class, "kind:cdn cdn region")
-            .fields(WhatIf.Failure.OfOrigin.class, "kind:origin")
-            .fields(WhatIf.Failure.OfProvider.class, "kind:provider provider")
-            .fields(RuleResult.class, "result:hold rule reason lifts")
-            .mapper();
+    @JsonIncludeProperties({"state", "since", "attribution", "reason", "votes"})
+    private interface BriefVerdict {}
 
-    private static final ObjectMapper AUDIT = new JsonOutput()
-            .fields(
-                    AuditLink.class,
-                    "at=entry.at controller sequence actor=entry.actor action=entry.action subject=entry.subject"
-                            + " sentence=entry.sentence hash")
-            .mapper();
+    @JsonIncludeProperties({"vantage", "network", "state", "reason"})
+    private interface BriefVote {}
+
+    interface OutcomeAsResult {
+        @JsonProperty("result")
+        RuleResult.Outcome outcome();
+    }
 
     private record Audit(
             @JsonProperty("entries") List<AuditLink> entries,
             @JsonProperty("flaws") List<String> flaws) {}
 
     private record Moment(
-            DecisionSnapshot snapshot, Optional<String> variant, Optional<Decided> inForce, Decided decision) {}
+            @JsonProperty("id") String id,
+            @JsonProperty("variant") Optional<String> variant,
+            @JsonProperty("at") Instant at,
+            @JsonProperty("defaultRegion") String defaultRegion,
+            @JsonProperty("inForce") Optional<Decided> inForce,
+            @JsonProperty("decision") Decided decision) {}
 
     private record Decided(
-            Instant at,
-            Decision decision,
-            Explanation explanation,
-            SortedMap<RegionId, SortedMap<CdnId, Verdict>> verdicts) {}
+            @JsonProperty("at") Instant at,
+            @JsonProperty("disposition") Decision.Disposition disposition,
+            @JsonProperty("because") String because,
+            @JsonProperty("text") List<String> text,
+            @JsonProperty("plan") Optional<Explained> plan,
+            @JsonProperty("rules") List<RuleResult> rules,
+            @JsonProperty("verdicts") SortedMap<RegionId, SortedMap<CdnId, Verdict>> verdicts) {
+        Decided(
+                Instant at,
+                Decision decision,
+                Explanation explanation,
+                SortedMap<RegionId, SortedMap<CdnId, Verdict>> verdicts) {
+            this(
+                    at,
+                    decision.disposition(),
+                    decision.because(),
+                    explanation.text(),
+                    decision.wanted().map(Explained::of),
+                    decision.rules(),
+                    verdicts);
+        }
+    }
 
     /** Each region has a list of reasons, even an empty one. */
-    private record Explained(Plan plan, SortedMap<RegionId, List<String>> reasons) {
+    private record Explained(
+            @JsonProperty("digest") String digest,
+            @JsonProperty("shares") SortedMap<RegionId, Shares> shares,
+            @JsonProperty("reasons") SortedMap<RegionId, List<String>> reasons) {
         static Explained of(Plan plan) {
             TreeMap<RegionId, List<String>> reasons = new TreeMap<>();
             plan.shares()
                     .keySet()
                     .forEach(region -> reasons.put(region, plan.reasons().getOrDefault(region, List.of())));
-            return new Explained(plan, reasons);
+            return new Explained(plan.digest(), plan.shares(), reasons);
         }
     }
 
-    private record Backtested(Backtest.Result result, long reports, Optional<Recorded> recorded) {}
+    private record Backtested(
+            @JsonUnwrapped Backtest.Result result,
+            @JsonProperty("reports") long reports,
 
-    private record Recorded(BacktestResult result) {}
+            @JsonProperty("recorded") @JsonInclude(NON_ABSENT)
+            Optional<Recorded> recorded) {}
 
-    private record Moved(BacktestResult.Moved moved, SortedMap<RegionId, BacktestResult.Change> regions) {
-        static Moved of(BacktestResult.Moved moved) {
-            TreeMap<RegionId, BacktestResult.Change> regions = new TreeMap<>();
-            moved.changes().forEach(change -> regions.put(change.region(), change));
-            return new Moved(moved, regions);
+    private record Recorded(
+            @JsonProperty("moves") List<BacktestResult.Moved> moves,
+            @JsonProperty("failedLookMinutes") double failedProbeMinutes) {
+        static Recorded of(BacktestResult result) {
+            return new Recorded(result.moves(), result.failedProbeMinutes());
         }
     }
 
@@ -178,28 +172,28 @@ public final class ResultJson {
                 moment.now().decision(),
                 moment.explanation(),
                 moment.now().verdicts());
-        return MOMENTS.valueToTree(new Moment(moment, variant, inForce, now)).toPrettyString();
+        return MOMENTS.valueToTree(
+                        new Moment(moment.script().id(), variant, moment.at(), moment.defaultRegion(), inForce, now))
+                .toPrettyString();
     }
 
     /** @param reports how many the recordings contain */
     public static String of(Backtest.Result result, long reports) {
         return BACKTESTS
-                .valueToTree(new Backtested(result, reports, result.published().map(Recorded::new)))
+                .valueToTree(new Backtested(result, reports, result.published().map(Recorded::of)))
                 .toPrettyString();
     }
 
     public static String of(TrialReport report) {
-        return TRIALS.valueToTree(report).toPrettyString() + "\n";
+        return RESULTS.valueToTree(report).toPrettyString() + "\n";
     }
 
     public static ArrayNode of(List<WhatIf.Row> rows) {
-        ArrayNode all = WHAT_IF.valueToTree(rows);
-        all.forEach(row -> row.withObjectProperty("ruling").putIfAbsent("result", all.textNode("allow")));
-        return all;
+        return RESULTS.valueToTree(rows);
     }
 
     /** As reports of drills and {@code trimtab audit} show it. */
     public static ObjectNode audit(List<AuditLink> entries, List<String> flaws) {
-        return AUDIT.valueToTree(new Audit(entries, flaws));
+        return RESULTS.valueToTree(new Audit(entries, flaws));
     }
 }

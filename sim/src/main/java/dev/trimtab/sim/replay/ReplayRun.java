@@ -1,5 +1,7 @@
 package dev.trimtab.sim.replay;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import dev.trimtab.sim.replay.Policy.PublishedDecision;
 import dev.trimtab.sim.replay.Policy.ScriptStep;
 import dev.trimtab.sim.world.DnsFollowers;
@@ -195,14 +197,16 @@ public final class ReplayRun {
      * @param peakOriginLoadRatio highest load of an origin relative to its capacity
      * @param invariantBrokenMinutes minutes in which the zone's answers were incomplete
      */
+    @JsonPropertyOrder({"badUserMinutes", "relief90Minutes"})
     public record Score(
-            double badUserMinutes,
+            @JsonProperty("badUserMinutes") double badUserMinutes,
             double relief90Minutes,
-            int dnsWrites,
-            int falseMoves,
-            double peakOriginLoadRatio,
-            double invariantBrokenMinutes) {
+            @JsonProperty("dnsWrites") int dnsWrites,
+            @JsonProperty("falseMoves") int falseMoves,
+            @JsonProperty("peakOriginLoadRatio") double peakOriginLoadRatio,
+            @JsonProperty("invariantBrokenMinutes") double invariantBrokenMinutes) {
         /** The minutes until relief; empty for never. */
+        @JsonProperty("relief90Minutes")
         public Optional<Double> relief() {
             return relief90Minutes < 0 ? Optional.empty() : Optional.of(relief90Minutes);
         }

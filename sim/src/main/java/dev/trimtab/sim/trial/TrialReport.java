@@ -30,14 +30,14 @@ import java.util.stream.Collectors;
  * @param unknown what the report does not know, in sentences
  */
 public record TrialReport(
-        Instant from,
-        Instant to,
-        List<Name> names,
-        List<Move> moves,
-        List<Move> intervened,
-        List<Page> pages,
+        @JsonProperty("from") Instant from,
+        @JsonProperty("to") Instant to,
+        @JsonProperty("names") List<Name> names,
+        @JsonProperty("moves") List<Move> moves,
+        @JsonProperty("movesDuringInterventions") List<Move> intervened,
+        @JsonProperty("pages") List<Page> pages,
         List<Sum> course,
-        List<String> unknown) {
+        @JsonProperty("unknown") List<String> unknown) {
     /** Part of the time that may be missing without a remark: restarts and changes of the leader. */
     private static final double GAPS_MAX = 0.02;
 
@@ -65,7 +65,11 @@ public record TrialReport(
      * @param onFailing minutes of its users on failing targets, as DNS answered
      * @param onFailingPlanned the same with automation
      */
-    public record Name(String name, Duration watched, double onFailing, double onFailingPlanned) {}
+    public record Name(
+            @JsonProperty("name") String name,
+            @JsonProperty("watchedSeconds") Duration watched,
+            @JsonProperty("failingMinutes") double onFailing,
+            @JsonProperty("failingMinutesWithAutomation") double onFailingPlanned) {}
 
     /**
      * A change of shares that automation would have made, with the steps back that followed it.
@@ -132,12 +136,12 @@ public record TrialReport(
      * @param ended empty while it lasts, or when its end was not recorded
      */
     public record Page(
-            Instant at,
-            Optional<Instant> ended,
-            String alert,
-            String severity,
-            SortedSet<String> names,
-            String sentence) {}
+            @JsonProperty("at") Instant at,
+            @JsonProperty("ended") Optional<Instant> ended,
+            @JsonProperty("alert") String alert,
+            @JsonProperty("severity") String severity,
+            @JsonProperty("names") SortedSet<String> names,
+            @JsonProperty("sentence") String sentence) {}
 
     /** Minutes on failing targets up to a time. */
     public record Sum(Instant at, double onFailing, double onFailingPlanned) {}
@@ -182,11 +186,13 @@ public record TrialReport(
     }
 
     /** Minutes that automation would have spared users; moves during interventions are left out. */
+    @JsonProperty("sparedMinutes")
     public double spared() {
         return moves.stream().mapToDouble(Move::spared).sum();
     }
 
     /** Minutes that automation would have cost users. */
+    @JsonProperty("lostMinutes")
     public double lost() {
         return moves.stream().mapToDouble(Move::lost).sum();
     }
