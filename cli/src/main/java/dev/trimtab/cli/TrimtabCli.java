@@ -2,6 +2,7 @@ package dev.trimtab.cli;
 
 import dev.trimtab.cli.pki.PkiCommand;
 import dev.trimtab.dns.AbsoluteNames;
+import dev.trimtab.environment.NearestWord;
 import dev.trimtab.environment.Variable;
 import java.io.BufferedReader;
 import java.io.Console;
@@ -173,7 +174,28 @@ public final class TrimtabCli implements Runnable {
                     }
                     throw failure;
                 });
-        return line.execute(words);
+        CommandLine.IParameterExceptionHandler usual = line.getParameterExceptionHandler();
+        return line.setParameterExceptionHandler(
+                        (wrong, all) -> usual.handleParseException(withNearestCommand(wrong), all))
+                .execute(words);
+    }
+
+    /** Picocli compares pairs of letters, so it does not find {@code start} for {@code strat}. */
+    private static ParameterException withNearestCommand(ParameterException wrong) {
+        if (!(wrong instanceof UnmatchedArgumentException unknown)
+                || unknown.getUnmatched().isEmpty()
+                || unknown.isUnknownOption()) {
+            return wrong;
+        }
+        Optional<String> nearest = NearestWord.of(
+                unknown.getUnmatched().getFirst(),
+                wrong.getCommandLine().getSubcommands().keySet());
+        return new UnmatchedArgumentException(wrong.getCommandLine(), wrong.getMessage()) {
+            @Override
+            public List<String> getSuggestions() {
+                return nearest.map(List::of).orElseGet(unknown::getSuggestions);
+            }
+        };
     }
 
     /** With {@code --help}, picocli would ignore a misspelt command and show the help of the one before it. */

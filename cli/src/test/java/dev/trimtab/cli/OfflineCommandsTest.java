@@ -86,6 +86,7 @@ class OfflineCommandsTest {
             assertThat(result.exit()).isEqualTo(ExitCode.USAGE.code());
             assertThat(result.err()).contains("Did you mean");
         }
+        assertThat(run("drill", "strat").err()).contains("Did you mean: drill start?");
     }
 
     @Test
