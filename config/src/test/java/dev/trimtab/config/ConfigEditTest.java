@@ -15,6 +15,7 @@ import java.util.concurrent.Executors;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -75,6 +76,7 @@ final class ConfigEditTest {
     }
 
     @Test
+    @Tag("slow")
     void a_file_cut_at_any_character_asks_for_what_it_did_or_is_broken_or_waits() {
         for (String whole : List.of(FIVE, Example.small(), Example.whole())) {
             ConfigEdit.Version inForce = version(whole).orElseThrow();

@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tries the keys of the schema with several values, so that schema, readers and records cannot disagree unnoticed. */
@@ -88,6 +89,7 @@ final class EveryKeyTest {
     }
 
     @Test
+    @Tag("slow")
     void a_missing_or_wrong_value_causes_no_exception() {
         for (Place place : places) {
             String key = place.key().name();

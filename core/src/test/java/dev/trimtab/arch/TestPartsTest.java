@@ -19,6 +19,9 @@ class TestPartsTest {
     private static final Pattern CASE = Pattern.compile(
             "@(?:Test|ParameterizedTest|RepeatedTest|TestFactory)\\b|(?m)^\\w.* extends \\w+Contract\\b");
     private static final Pattern TAG = Pattern.compile("(?m)^( *)@Tag\\(\"([^\"]*)\"\\)");
+    /** The tag of a class, or the first of two at one method. Different methods may be in different parts. */
+    private static final Pattern OVERLAPPING_TAG = Pattern.compile("@Tag\\([^;]*?(?:@Tag\\(|(?<![.\\w])class )");
+
     private static final Pattern ABSTRACT = Pattern.compile("(?m)^(?:public )?(?:abstract class|interface) ");
 
     /** A test class in a script, such as {@code dev.trimtab.e2e.InContainers} or {@code '*SpecCheck'}. */
@@ -82,6 +85,11 @@ class TestPartsTest {
                 .containsExactly("ATest: script/run-tests has no part three");
         assertThat(faults("ATest", "@Tag(\"one\")\n" + test.replace("@Test", "@Tag(\"two\")\n    @Test"), parts, ""))
                 .containsExactly("ATest: in more than one part: [one, two]");
+        String method = "@Test\nvoid a() { run(); }\n";
+        assertThat(faults("ATest", "@Tag(\"one\")\n@Tag(\"two\")\n" + method, parts, ""))
+                .containsExactly("ATest: in more than one part: [one, two]");
+        assertThat(faults("ATest", "@Tag(\"one\")\n" + method + "@Tag(\"two\")\n" + method, parts, ""))
+                .isEmpty();
     }
 
     private static List<String> faults(String name, String source, List<String> parts, String programs) {
@@ -97,7 +105,7 @@ class TestPartsTest {
         }
         Set<String> tags =
                 TAG.matcher(source).results().map(tag -> tag.group(2)).collect(Collectors.toCollection(TreeSet::new));
-        if (tags.size() > 1) {
+        if (tags.size() > 1 && OVERLAPPING_TAG.matcher(source).find()) {
             faults.add(name + ": in more than one part: " + tags);
         }
         tags.stream()

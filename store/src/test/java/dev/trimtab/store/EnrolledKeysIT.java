@@ -29,6 +29,7 @@ class EnrolledKeysIT {
     }
 
     @Test
+    @Tag("slow")
     void every_controller_knows_the_last_key_of_a_vantage_also_while_the_store_is_away() throws Exception {
         try (PostgresServer server = PostgresServer.start()) {
             StoreAddress postgres = PostgresStoreIT.freshDatabase(server);

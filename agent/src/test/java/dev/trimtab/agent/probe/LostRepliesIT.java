@@ -150,6 +150,7 @@ final class LostRepliesIT {
     }
 
     @Test
+    @Tag("slow")
     void a_name_that_resolves_nowhere_fails_after_a_while_although_its_edge_works() throws Exception {
         probe("edge.cdn.test", 30, Turn.INTERVAL);
         server.lose(query -> true);

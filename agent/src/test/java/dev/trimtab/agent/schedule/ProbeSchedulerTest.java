@@ -21,6 +21,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ProbeSchedulerTest {
@@ -55,6 +56,7 @@ class ProbeSchedulerTest {
     }
 
     @Test
+    @Tag("slow")
     void every_new_check_is_probed_within_one_interval() {
         Check[] checks = IntStream.range(0, 1_000)
                 .mapToObj(i -> new Check(

@@ -44,6 +44,7 @@ class IncrementalProperties {
 
     @Test
     @SuppressWarnings("ReferenceEquality") // the same object is a name that was not touched
+    @Tag("slow")
     void processing_only_changed_names_gives_the_same_decisions() {
         Set<Decision.Disposition> met = new HashSet<>();
         AtomicInteger rested = new AtomicInteger();

@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -77,12 +78,14 @@ class TakeOverTest {
 
     @ParameterizedTest(name = "taken over at {0} s")
     @ValueSource(ints = {20, 31, 32, 33, 40, 52, 61, 66, 73, 90, 119, 121, 135, 151, 160})
+    @Tag("slow")
     void a_takeover_at_any_time_changes_no_answers(int takeOverAt) {
         same(run(takeOverAt, world -> {}), run(SECONDS + 1, world -> {}));
     }
 
     @ParameterizedTest(name = "taken over at {0} s")
     @ValueSource(ints = {31, 32, 33, 34, 36, 40})
+    @Tag("slow")
     void a_takeover_during_a_write_in_doubt_changes_no_answers(int takeOverAt) {
         for (FakeDnsProvider.Fault fault :
                 List.of(new FakeDnsProvider.Fault.InDoubtApplied(), new FakeDnsProvider.Fault.InDoubtLost())) {

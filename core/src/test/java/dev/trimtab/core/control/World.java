@@ -389,14 +389,17 @@ public final class World {
         truth.put(cdn, new Outcome.Pass());
     }
 
+    /** Four rounds a second, as in a controller. To save time, a long run has only one between its first ten seconds and its last. */
     public World run(Duration time) {
+        Instant calm = now.plusSeconds(10);
         Instant end = now.plus(time);
         while (now.isBefore(end)) {
             probe();
-            for (int quarter = 0; quarter < 4; quarter++) {
+            int rounds = now.isBefore(calm) || !now.plusSeconds(1).isBefore(end) ? 4 : 1;
+            for (int i = 0; i < rounds; i++) {
                 round.accept(now);
                 otherRound.ifPresent(beside -> beside.accept(now));
-                now = now.plusMillis(250);
+                now = now.plusMillis(1_000 / rounds);
             }
         }
         return this;

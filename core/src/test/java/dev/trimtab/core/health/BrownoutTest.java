@@ -186,6 +186,7 @@ class BrownoutTest {
     }
 
     @Test
+    @Tag("slow")
     void one_lossy_network_changes_no_verdict() {
         Scene scene = scene(new SplittableRandom(4));
         scene.run(Duration.ofMinutes(30));

@@ -24,6 +24,7 @@ import java.util.OptionalInt;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -94,6 +95,7 @@ class TargetComparisonTest {
     /** Some remain: when a fault begins, all probes of one CDN may pass by chance. */
     @ParameterizedTest
     @ValueSource(doubles = {0.2, 0.35, 0.5})
+    @Tag("slow")
     void of_two_targets_that_fail_equally_hardly_ever_one_is_better(double ratio) {
         long moved = IntStream.range(0, 50)
                 .filter(seed -> intervalsUntilMove(seed, ratio, ratio).isPresent())
@@ -206,6 +208,7 @@ class TargetComparisonTest {
 
     /** With 5 % of loss in both directions, about one probe in four waits for a packet that is sent again. */
     @Test
+    @Tag("slow")
     void lost_packets_make_no_target_much_faster_than_another() {
         int[] gains = {0};
         Seeds.forAll(20, random -> {

@@ -31,6 +31,7 @@ class DrillProperties {
     private static final int SECONDS = 120;
 
     @Test
+    @Tag("slow")
     void ten_drills_end_at_the_shares_that_the_engine_chooses_without_them() {
         Seeds.forAll(10, DrillProperties::compare);
     }

@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.trimtab.decisions.cases.CaseText;
 import dev.trimtab.decisions.rules.Judge;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The reason of a decision says what really happens. */
+@Tag("slow")
 class ExpectedReasonsTest {
     @Test
     void a_new_weight_says_why_it_waits() {

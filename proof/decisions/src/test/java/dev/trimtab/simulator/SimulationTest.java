@@ -31,11 +31,19 @@ class SimulationTest {
             4386L);
 
     @Test
-    void ten_seeds_violate_no_invariant_and_a_simulation_depends_only_on_its_seed() {
-        List<Simulation.Result> results = withoutViolations(3);
+    @Tag("slow")
+    void ten_seeds_violate_no_invariant() {
+        assertThat(withoutViolations(3))
+                .hasSize(10)
+                .extracting(Simulation.Result::digest)
+                .doesNotHaveDuplicates();
+    }
 
-        assertThat(results).hasSize(10).extracting(Simulation.Result::digest).doesNotHaveDuplicates();
-        Simulation.Result first = results.getFirst();
+    @Test
+    void a_simulation_violates_no_invariant_and_depends_only_on_its_seed() {
+        Simulation.Result first = new Simulation(1).run();
+
+        assertThat(first.broken()).isEmpty();
         assertThat(new Simulation(first.seed()).run().digest()).isEqualTo(first.digest());
     }
 

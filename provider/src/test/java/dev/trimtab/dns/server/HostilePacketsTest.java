@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.xbill.DNS.CNAMERecord;
@@ -63,6 +64,7 @@ class HostilePacketsTest {
     }
 
     @Test
+    @Tag("slow")
     void half_a_million_malformed_packets_leave_no_memory_in_use() throws IOException {
         zone.cnames(WWW, 10_000, 0);
         Responder responder = new Responder(List.of(zone.served));

@@ -24,6 +24,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Faults of Azure DNS, and changes that others make to our records. */
@@ -355,6 +356,7 @@ class AzureDnsFaultsTest extends AzureTestCase {
     // ---- many names ----
 
     @Test
+    @Tag("slow")
     void a_thousand_names_are_written_within_the_read_quota() {
         failover(1_000);
 

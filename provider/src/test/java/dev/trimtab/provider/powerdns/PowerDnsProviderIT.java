@@ -31,6 +31,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.xbill.DNS.Type;
 
@@ -84,6 +85,7 @@ class PowerDnsProviderIT extends PowerDnsTestCase {
     }
 
     @Test
+    @Tag("slow")
     void two_thousand_clients_are_split_70_to_30_and_a_change_by_ten_points_moves_no_more_than_ten_percent() {
         SteeredName name = freshName();
         write(set(name, 1, 7_000, 3_000));

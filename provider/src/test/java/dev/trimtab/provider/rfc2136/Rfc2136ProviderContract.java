@@ -19,6 +19,7 @@ import dev.trimtab.dns.query.DnsjavaResolver;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.xbill.DNS.DClass;
 import org.xbill.DNS.Name;
@@ -119,6 +120,7 @@ abstract class Rfc2136ProviderContract extends Rfc2136FaultsContract {
     }
 
     @Test
+    @Tag("slow")
     void the_older_plan_never_wins_in_two_hundred_interleavings() {
         SteeredName name = freshName();
         write(set(name, 1, 10_000));

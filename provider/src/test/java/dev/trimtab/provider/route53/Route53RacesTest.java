@@ -10,6 +10,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Two concurrent writers, and races with many names. */
@@ -35,6 +36,7 @@ class Route53RacesTest extends Route53TestCase {
     }
 
     @Test
+    @Tag("slow")
     void the_older_generation_never_wins_in_two_hundred_races() throws Exception {
         try (Route53Provider rival = Route53Adapters.provider(vertx, service.endpoint(), keyFile);
                 ExecutorService both = Executors.newVirtualThreadPerTaskExecutor()) {

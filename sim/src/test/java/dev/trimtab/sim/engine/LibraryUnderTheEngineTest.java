@@ -38,6 +38,7 @@ class LibraryUnderTheEngineTest {
                 "partial-region-brownout",
                 "route53-healthcheck-liar"
             })
+    @Tag("slow")
     void every_expectation_passes_under_the_defaults(String id) {
         replay(id);
     }
