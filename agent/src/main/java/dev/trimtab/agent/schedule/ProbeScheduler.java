@@ -40,7 +40,7 @@ import org.jspecify.annotations.Nullable;
  * <li>A host gets no more probes per second than its budget, and a hanging CDN leaves {@link ProbeSlots slots} for the
  *     others.
  * <li>When a target begins to fail, the other targets of its name are probed, too, because users may have to be moved
- *     there.
+ *     there. They are also probed while it hangs: after the timeout, a short stall of all targets would look like its own fault.
  * </ul>
  *
  * <p>Not thread-safe; does not read the clock.
@@ -93,6 +93,12 @@ public final class ProbeScheduler {
     /** Delay between a failed probe and the probes of the other targets, so that their order is unambiguous. */
     private static final Duration DESTINATION_AFTER = Duration.ofMillis(5);
 
+    /**
+     * Pause after a probe that passed, but hung for most of its timeout. Other targets may have timed out in the same stall, and
+     * should show that they work again before this one is proven.
+     */
+    private static final Duration AFTER_STALL = Duration.ofSeconds(1);
+
     private final int doubledMax;
     private final ProbeSlots slots;
     private final Map<CheckId, Entry> entries = new TreeMap<>();
@@ -127,6 +133,12 @@ public final class ProbeScheduler {
         Instant suspectedAt = Instant.MIN;
         /** Whether a failure of another target triggered the next probe. */
         boolean destination;
+
+        /** Whether the running probe began because one of another target hangs. If it hangs too, nothing accompanies it in turn. */
+        boolean accompanies;
+
+        /** See {@link #AFTER_STALL}. */
+        Instant notBefore = Instant.MIN;
 
         int failedProbes;
         SmoothedDuration usualDuration = SmoothedDuration.UNKNOWN;
@@ -218,12 +230,8 @@ public final class ProbeScheduler {
             Duration margin = entry.turn == ProbeResult.Turn.SUSPICION && !entry.destination
                     ? SmoothedDuration.MARGIN_MIN_SUSPECTED
                     : SmoothedDuration.MARGIN_MIN;
-            entry.usualDuration
-                    .slowAfter(margin, entry.check.detect().timeout())
-                    .ifPresent(after -> {
-                        entry.late = new Due(now.plus(after), due.check());
-                        late.add(entry.late);
-                    });
+            entry.accompanies = false;
+            expectResult(entry, margin, now);
             if (entry.turn == ProbeResult.Turn.INTERVAL) {
                 entry.doubledProbes = Math.max(0, entry.doubledProbes - 1);
                 entry.nextInterval = next(entry, now.plusMillis(1));
@@ -233,6 +241,14 @@ public final class ProbeScheduler {
             entry.destination = false;
         }
         return orders;
+    }
+
+    /** Notes when the probe that begins now is late. */
+    private void expectResult(Entry entry, Duration margin, Instant now) {
+        entry.usualDuration.slowAfter(margin, entry.check.detect().timeout()).ifPresent(after -> {
+            entry.late = new Due(now.plus(after), entry.check.id());
+            late.add(entry.late);
+        });
     }
 
     /** When the next regular probe of the check is due. */
@@ -269,16 +285,44 @@ public final class ProbeScheduler {
                 continue;
             }
             entry.late = null;
-            Check check = entry.check;
-            boolean affordable = slots.halfFree(due.check().target().cdn())
-                    && !budgets.next(check.request().host(), check.detect().budget(), now)
-                            .isAfter(now);
-            if (affordable) {
-                begin(due.check());
-                orders.add(new Order(
-                        check, ProbeResult.Turn.CONFIRMATION, entry.turnUnderWay == ProbeResult.Turn.INTERVAL, false));
+            if (beginExtraProbe(entry.check, now)) {
+                boolean regular = entry.turnUnderWay == ProbeResult.Turn.INTERVAL;
+                orders.add(new Order(entry.check, ProbeResult.Turn.CONFIRMATION, regular, false));
+                if (entry.failedProbes == 0 && !entry.accompanies) {
+                    accompany(entry.check, now, orders);
+                }
             }
         }
+    }
+
+    /** Sends a request that hangs to the working targets, too, as far as the limits allow that now. */
+    private void accompany(Check hanging, Instant now, List<Order> orders) {
+        for (Entry other : atOtherTargets(hanging)) {
+            CdnId cdn = other.check.id().target().cdn();
+            if (other.failedProbes == 0
+                    && !running.containsKey(other.check.id())
+                    && !other.notBefore.isAfter(now)
+                    && !destinationFreeAt(cdn).isAfter(now)
+                    && beginExtraProbe(other.check, now)) {
+                countDestination(cdn, now);
+                dequeue(other);
+                other.accompanies = true;
+                other.turnUnderWay = ProbeResult.Turn.SUSPICION;
+                expectResult(other, SmoothedDuration.MARGIN_MIN, now);
+                orders.add(new Order(other.check, ProbeResult.Turn.SUSPICION, false, false));
+            }
+        }
+    }
+
+    /** Returns false, and begins nothing, when slots are scarce or the host's budget is used up. */
+    private boolean beginExtraProbe(Check check, Instant now) {
+        boolean affordable = slots.halfFree(check.id().target().cdn())
+                && !budgets.next(check.request().host(), check.detect().budget(), now)
+                        .isAfter(now);
+        if (affordable) {
+            begin(check.id());
+        }
+        return affordable;
     }
 
     private void begin(CheckId check) {
@@ -304,15 +348,14 @@ public final class ProbeScheduler {
         if (entry == null) {
             return;
         }
-        switch (result.outcome()) {
-            case Outcome.Pass pass ->
-                entry.usualDuration = entry.usualDuration.next(result.phases().totalMicros());
-            // A failing check is not probed at the doubled rate.
-            case Outcome.Fail fail -> entry.doubledProbes = 0;
-            case Outcome.Degraded degraded -> {}
-            case Outcome.Blind blind -> {}
+        if (result.outcome() instanceof Outcome.Pass || result.outcome() instanceof Outcome.Degraded) {
+            answered(entry, result.phases().totalMicros(), now);
         }
         boolean failing = result.outcome() instanceof Outcome.Fail;
+        if (failing) {
+            // A failing check is not probed at the doubled rate.
+            entry.doubledProbes = 0;
+        }
         if (failing
                 && (failedProbes == 1 || failedProbes == entry.check.detect().fall())) {
             probeOthers(entry.check, now, other -> other.failedProbes == 0);
@@ -333,6 +376,18 @@ public final class ProbeScheduler {
             entry.turn = ProbeResult.Turn.CONFIRMATION;
         }
         enqueue(entry, entry.turn == ProbeResult.Turn.INTERVAL ? entry.nextInterval : now);
+    }
+
+    /** Learns the usual duration, so that a target that stays slow soon causes no extra probes. */
+    private void answered(Entry entry, int micros, Instant now) {
+        Duration half = entry.check.detect().timeout().dividedBy(2);
+        boolean usuallyQuicker =
+                entry.usualDuration.slowAfter(SmoothedDuration.MARGIN_MIN, half).isPresent();
+        if (usuallyQuicker && micros / 1_000 > half.toMillis()) {
+            entry.notBefore = now.plus(AFTER_STALL);
+            probeOthers(entry.check, now, other -> other.failedProbes > 0 || running.containsKey(other.check.id()));
+        }
+        entry.usualDuration = entry.usualDuration.next(micros);
     }
 
     /**
@@ -359,28 +414,42 @@ public final class ProbeScheduler {
     /**
      * Sends the same request soon to other targets of the name. When a target begins to fail, these are the working
      * ones, because its users may have to be moved there. When a target recovers, these are the failing ones, because
-     * their fault may have ended as well.
+     * their fault may have ended as well. After a stall, those that still hang count, too.
      */
     private void probeOthers(Check check, Instant now, Predicate<Entry> which) {
-        for (Entry entry : sameRequest.getOrDefault(RequestKey.of(check.id()), List.of())) {
+        for (Entry entry : atOtherTargets(check)) {
             CdnId cdn = entry.check.id().target().cdn();
-            if (cdn.equals(check.id().target().cdn()) || !which.test(entry)) {
+            if (!which.test(entry)) {
                 continue;
             }
             entry.destination = true;
-            Instant busy = destinationsUntil.getOrDefault(cdn, now);
-            busy = busy.isAfter(now) ? busy : now;
-            Instant free = busy.minusSeconds(1);
+            Instant free = destinationFreeAt(cdn);
             Instant at = free.isAfter(now) ? free : now.plus(DESTINATION_AFTER);
             // Otherwise the regular probe comes first.
             if (entry.turn == ProbeResult.Turn.INTERVAL && at.isBefore(entry.nextInterval)) {
-                destinationsUntil.put(cdn, busy.plus(DESTINATION_EVERY));
+                countDestination(cdn, now);
                 entry.turn = ProbeResult.Turn.SUSPICION;
                 if (!running.containsKey(entry.check.id())) {
                     enqueue(entry, at);
                 }
             }
         }
+    }
+
+    private List<Entry> atOtherTargets(Check check) {
+        return sameRequest.getOrDefault(RequestKey.of(check.id()), List.of()).stream()
+                .filter(other -> !other.check.id().equals(check.id()))
+                .toList();
+    }
+
+    /** When {@link #DESTINATION_PROBES_PER_SECOND} allows the next probe of a CDN. */
+    private Instant destinationFreeAt(CdnId cdn) {
+        return destinationsUntil.getOrDefault(cdn, Instant.EPOCH).minusSeconds(1);
+    }
+
+    private void countDestination(CdnId cdn, Instant now) {
+        Instant busy = destinationsUntil.getOrDefault(cdn, now);
+        destinationsUntil.put(cdn, (busy.isAfter(now) ? busy : now).plus(DESTINATION_EVERY));
     }
 
     /** When to call {@link #due} again; empty when nothing is assigned or when a running probe must end first. */
@@ -392,11 +461,16 @@ public final class ProbeScheduler {
                 : Optional.of(late.first().at());
     }
 
-    private void enqueue(Entry entry, Instant at) {
+    private void dequeue(Entry entry) {
         if (entry.queued != null) {
             queue(entry.check.id()).remove(entry.queued);
+            entry.queued = null;
         }
-        entry.queued = new Due(at, entry.check.id());
+    }
+
+    private void enqueue(Entry entry, Instant at) {
+        dequeue(entry);
+        entry.queued = new Due(at.isBefore(entry.notBefore) ? entry.notBefore : at, entry.check.id());
         queue(entry.check.id()).add(entry.queued);
     }
 

@@ -26,7 +26,7 @@ record SmoothedDuration(long meanMicros, long deviationMicros) {
     private static final int DEVIATION_WEIGHT = 4;
     private static final int DEVIATIONS = 4;
 
-    /** @param micros duration of a passed probe; 0 where it is unknown */
+    /** @param micros duration of a passed or degraded probe; 0 where it is unknown */
     SmoothedDuration next(long micros) {
         if (micros <= 0) {
             return this;

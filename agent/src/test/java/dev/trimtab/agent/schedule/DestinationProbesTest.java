@@ -55,6 +55,76 @@ class DestinationProbesTest {
     }
 
     @Test
+    void while_a_probe_hangs_the_other_targets_are_probed() {
+        ProbeScheduler wide = new ProbeScheduler(10);
+        assign(wide, of("a", 1), of("b", 1));
+        quiet(wide, new PhaseDurations(0, 0, 0, 0, 1_000));
+        Instant began = wide.nextDue().orElseThrow();
+        Check hanging = wide.due(began).getFirst().check();
+
+        List<ProbeScheduler.Order> extra = wide.due(began.plusMillis(60));
+
+        assertThat(extra).extracting(ProbeScheduler.Order::turn).containsExactly(Turn.CONFIRMATION, Turn.SUSPICION);
+        assertThat(extra.getLast().check()).isNotEqualTo(hanging);
+        assertThat(wide.due(began.plusMillis(120)))
+                .as("the other target hangs, too")
+                .extracting(ProbeScheduler.Order::turn)
+                .containsExactly(Turn.CONFIRMATION);
+        assertThat(wide.nextDue()).isEmpty();
+    }
+
+    @Test
+    void after_a_stall_the_target_that_timed_out_is_probed_before_the_one_that_nearly_did() {
+        ProbeScheduler wide = new ProbeScheduler(10);
+        assign(wide, of("a", 1), of("b", 1));
+        Instant now = quiet(wide, new PhaseDurations(0, 0, 0, 0, 1_000));
+        int nearly = (int) CHECK.detect().timeout().toMillis() * 900;
+
+        wide.finished(new ProbeResult(of("a", 1).id(), Turn.CONFIRMATION, FAIL, PhaseDurations.NONE, ""), 2, now);
+        wide.finished(
+                new ProbeResult(
+                        of("b", 1).id(),
+                        Turn.SUSPICION,
+                        new Outcome.Pass(),
+                        new PhaseDurations(0, 0, 0, 0, nearly),
+                        ""),
+                0,
+                now);
+
+        assertThat(wide.due(now.plusMillis(5)))
+                .extracting(ProbeScheduler.Order::check)
+                .containsExactly(of("a", 1));
+        assertThat(wide.due(now.plusSeconds(1)))
+                .extracting(ProbeScheduler.Order::check)
+                .contains(of("b", 1));
+    }
+
+    @Test
+    void a_target_that_stays_slow_and_degraded_soon_causes_no_extra_probes() {
+        ProbeScheduler wide = new ProbeScheduler(10);
+        assign(wide, of("a", 1), of("b", 1));
+        quiet(wide, new PhaseDurations(0, 0, 0, 0, 1_000));
+        for (int i = 0; i < 6; i++) {
+            Instant now = wide.nextDue().orElseThrow();
+            for (ProbeScheduler.Order order : wide.due(now)) {
+                wide.finished(
+                        new ProbeResult(
+                                order.check().id(),
+                                order.turn(),
+                                new Outcome.Degraded(FailureClass.LATENCY),
+                                new PhaseDurations(0, 0, 0, 0, 100_000),
+                                ""),
+                        0,
+                        now);
+            }
+        }
+        Instant began = wide.nextDue().orElseThrow();
+
+        assertThat(wide.due(began)).isNotEmpty();
+        assertThat(wide.due(began.plusMillis(100))).noneMatch(order -> order.turn() != Turn.INTERVAL);
+    }
+
+    @Test
     void when_one_of_two_targets_recovers_the_other_one_is_probed_next() {
         ProbeScheduler wide = new ProbeScheduler(10);
         assign(wide, of("a", 1), of("b", 1));
@@ -105,14 +175,16 @@ class DestinationProbesTest {
 
     /** After all first probes have passed: nothing is due for a moment. */
     private static Instant quiet(ProbeScheduler scheduler) {
+        return quiet(scheduler, PhaseDurations.NONE);
+    }
+
+    private static Instant quiet(ProbeScheduler scheduler, PhaseDurations each) {
         Instant now = T0;
         for (int probes = 0; probes < 5_000 && now.isBefore(T0.plus(INTERVAL.multipliedBy(8))); probes++) {
             now = scheduler.nextDue().orElseThrow();
             for (ProbeScheduler.Order order : scheduler.due(now)) {
                 scheduler.finished(
-                        new ProbeResult(order.check().id(), order.turn(), new Outcome.Pass(), PhaseDurations.NONE, ""),
-                        0,
-                        now);
+                        new ProbeResult(order.check().id(), order.turn(), new Outcome.Pass(), each, ""), 0, now);
             }
         }
         return now;

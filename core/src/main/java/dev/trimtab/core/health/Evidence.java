@@ -19,6 +19,7 @@ import java.util.SortedMap;
  * @param baseline the target's long-term failure ratio
  * @param latencyFactor latency of the newest probes divided by the usual latency: 1 is usual, 0 is unknown
  * @param typicalMillis median over the networks of the total time of each check's fastest new probe; 0 when unknown
+ * @param medianMillis the same for the median of each check's new probes, which shows a slowdown sooner
  * @param failingNetworks the probes within {@code detect.window} of each network in which more fail than random errors
  *     explain, and still do
  * @param freshTrimmed {@code fresh}, with the worst networks counted as in {@code trimmed}
@@ -34,6 +35,7 @@ public record Evidence(
         double baseline,
         double latencyFactor,
         int typicalMillis,
+        int medianMillis,
         SortedMap<Network, ProbeCounts> failingNetworks,
         ProbeCounts freshTrimmed,
         int passedInARow) {
@@ -78,6 +80,7 @@ public record Evidence(
                 baseline,
                 latencyFactor,
                 typicalMillis,
+                typicalMillis,
                 Collections.emptySortedMap(),
                 fresh,
                 present.failed() == 0 ? present.probes() : 0);
@@ -94,6 +97,7 @@ public record Evidence(
                 baseline,
                 factor,
                 typicalMillis,
+                medianMillis,
                 failingNetworks,
                 freshTrimmed,
                 passedInARow);

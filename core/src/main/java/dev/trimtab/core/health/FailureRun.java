@@ -5,12 +5,18 @@ import dev.trimtab.core.observe.ReportLines;
 /**
  * The newest run of failed probes of one check, by the vantage's own clock (see {@link ReportTime}).
  *
- * @param since start of the first of them
+ * @param earliestProof the earliest start of a probe that can prove another target
  * @param last start of the last of them
  * @param recovered start of the first probe after them; {@link #NEVER} while the check fails
  */
-record FailureRun(long since, long last, long recovered) {
+record FailureRun(long earliestProof, long last, long recovered) {
     private static final long NEVER = Long.MAX_VALUE;
+
+    /**
+     * A proof may start this long before the first failure ends, because a report with several failures has only the time of the last.
+     * An older one would miss a target that began to hang during the timeout.
+     */
+    private static final long PROOF_AHEAD_MILLIS = 1_000;
 
     /** Used while none of the remembered probes failed. */
     static final FailureRun NONE = new FailureRun(NEVER, NEVER, Long.MIN_VALUE);
@@ -28,16 +34,17 @@ record FailureRun(long since, long last, long recovered) {
         }
         FailureRun run = before.failures();
         boolean fails = newest.failedProbes(position) > 0;
+        long earliestProof = began + Math.max(0, newest.totalMicros(position) / 1_000 - PROOF_AHEAD_MILLIS);
         if (run.equals(NONE)) {
-            return new FailureRun(began, began, fails ? NEVER : began);
+            return new FailureRun(earliestProof, began, fails ? NEVER : began);
         }
         long passedNow = newest.completedTotal(position) - newest.failedTotal(position);
         boolean passed = passedNow != before.completed() - before.failed();
         if (newest.failedTotal(position) == before.failed()) {
-            return passed && run.recovered == NEVER ? new FailureRun(run.since, run.last, began) : run;
+            return passed && run.recovered == NEVER ? new FailureRun(run.earliestProof, run.last, began) : run;
         }
         boolean continues = !passed && run.recovered == NEVER;
-        return new FailureRun(continues ? run.since : began, began, fails ? NEVER : began);
+        return new FailureRun(continues ? run.earliestProof : earliestProof, began, fails ? NEVER : began);
     }
 
     /**
@@ -50,9 +57,9 @@ record FailureRun(long since, long last, long recovered) {
         return failedBefore(began) && !mayShareRecovery(own);
     }
 
-    /** The passed probe must have started after the failures began. */
+    /** The passed probe must have started after the failures began, and not long before the first one ended. */
     private boolean failedBefore(long began) {
-        return began >= since;
+        return began >= earliestProof;
     }
 
     /**
@@ -60,6 +67,6 @@ record FailureRun(long since, long last, long recovered) {
      * both. Then this check must have failed once more since.
      */
     private boolean mayShareRecovery(FailureRun own) {
-        return own.recovered >= since && own.recovered > last;
+        return own.recovered > last;
     }
 }

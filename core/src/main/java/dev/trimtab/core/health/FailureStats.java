@@ -56,6 +56,7 @@ final class FailureStats {
         private double factors;
         private int factorCount;
         private double millis;
+        private double medianMillis;
         private int millisCount;
 
         private NetworkCounts(Network network) {
@@ -69,6 +70,7 @@ final class FailureStats {
             }
             if (latency.fastest() > 0) {
                 millis += latency.fastest() / 1000.0;
+                medianMillis += latency.recent() / 1000.0;
                 millisCount++;
             }
         }
@@ -289,6 +291,7 @@ final class FailureStats {
                 baseline,
                 median(network -> network.factors / network.factorCount),
                 (int) Math.round(median(network -> network.millis / network.millisCount)),
+                (int) Math.round(median(network -> network.medianMillis / network.millisCount)),
                 window.failed == 0 ? Collections.emptySortedMap() : failingNetworks(),
                 capped(trim, fresh),
                 reportingChecks * passedInARow);

@@ -212,7 +212,7 @@ final class VantageState {
     }
 
     /**
-     * Whether another target passes the check that fails at this one, in a probe that started after the failure began.
+     * Whether another target passes the check that fails at this one, in a probe that {@link FailureRun#provenBy} accepts.
      * If the other target does not have this check, any check of the users' path may pass instead.
      */
     boolean passesAt(int failing, CdnId other) {

@@ -60,11 +60,7 @@ final class Allocation {
 
         /** They go to this origin only if no other target has room: a CDN loads it less, even with a cold cache. */
         private Users last(CdnId origin) {
-            List<List<CdnId>> others = new ArrayList<>(without(to, origin::equals));
-            if (to.stream().anyMatch(group -> group.contains(origin))) {
-                others.add(List.of(origin));
-            }
-            return toward(others);
+            return toward(withLast(to, origin::equals));
         }
     }
 
@@ -95,6 +91,12 @@ final class Allocation {
         return groups.stream()
                 .map(group -> group.stream().filter(excluded.negate()).toList())
                 .filter(group -> !group.isEmpty())
+                .toList();
+    }
+
+    /** Groups of targets in which some come after all others. */
+    static List<List<CdnId>> withLast(List<List<CdnId>> groups, Predicate<CdnId> last) {
+        return Stream.concat(without(groups, last).stream(), without(groups, last.negate()).stream())
                 .toList();
     }
 

@@ -378,6 +378,10 @@ public final class CapacityLimits {
         return demandMoves || limit.cost().values().stream().anyMatch(byCdn -> byCdn.size() > 1);
     }
 
+    boolean none() {
+        return limits.isEmpty();
+    }
+
     /** Whether no limit is exceeded. */
     boolean allow(Plan plan) {
         return limits.stream().allMatch(limit -> limit.allows(plan));

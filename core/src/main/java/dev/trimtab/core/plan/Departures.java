@@ -185,7 +185,9 @@ final class Departures {
         Predicate<Target> better = sorryPageOrBetter(failing)
                 .or(other -> !other.sorryPage()
                         && situation.reached(mayReturnFrom(other))
-                        && TargetComparison.clearlyBetter(failing, other.verdict())
+                        && (TargetComparison.clearlyBetter(failing, other.verdict())
+                                || (lastWorkingEdge(other)
+                                        && TargetComparison.betterInMostNetworks(failing, other.verdict())))
                         && originWaitsUntil(failing, other).isEmpty());
         Predicate<Target> unproven = other -> lacksProof(failing, other);
         List<List<CdnId>> groups = ranked(unproven.or(better));
@@ -205,6 +207,13 @@ final class Departures {
                 from.heldBp(),
                 reports.isPresent() ? List.of() : to,
                 () -> Optional.of(keeps + reports.orElseGet(() -> whyStay(from, awaited))));
+    }
+
+    private boolean lastWorkingEdge(Target to) {
+        return to.edge()
+                && targets()
+                        .noneMatch(other ->
+                                !other.cdn().equals(to.cdn()) && other.edge() && other.usable() && !other.drained());
     }
 
     /** The end of the sentence that begins with the share that a failing target keeps. */

@@ -279,6 +279,7 @@ final class GoalMoves {
                                                 .filter(any -> pausesAfterReturn(to) && !returning()))
                                         .or(() -> Optional.of("it failed in another region less than 2 min ago")
                                                 .filter(any -> hasRoomFromFailover(to)))
+                                        .or(() -> NewOutage.missingProof(to))
                                 : Optional.of("it is degraded: " + to.verdict().reason()))
                         .filter(why -> to.shareIn(goal().plan()) > to.heldBp() + ROUNDING_BP)
                         .ifPresent(why -> notes.accept(to.region(), to + " gets no more users because " + why)));
@@ -420,11 +421,22 @@ final class GoalMoves {
                 int users = (int) Math.ceil(plan.in(region).of(limit.cdn()) * part);
                 leaving.merge(
                         new TargetStates.Key(region, limit.cdn()),
-                        new Allocation.Users(region, Optional.of(limit.cdn()), users, to),
+                        new Allocation.Users(region, Optional.of(limit.cdn()), users, returningLast(region, to)),
                         (one, other) -> one.bp() > other.bp() ? one : other);
             }
         }
         return List.copyOf(leaving.values());
+    }
+
+    /** Within each group, a CDN that returns after a fault comes last. So it keeps to its steps while its equals have room. */
+    private List<List<CdnId>> returningLast(RegionId region, List<List<CdnId>> groups) {
+        Predicate<CdnId> returns = cdn -> {
+            Target to = situation.target(region, cdn);
+            return to.returning() && to.remembered().afterFault();
+        };
+        return groups.stream()
+                .flatMap(group -> Allocation.withLast(List.of(group), returns).stream())
+                .toList();
     }
 
     /** Whether a target takes users only of one that is above its limit, not of one that is in its reserve. */
@@ -476,7 +488,10 @@ final class GoalMoves {
 
     /** The largest share of a target without a return. A standby takes the users of an origin in steps. */
     private int mayGain(Target to) {
-        if (!to.in() || !to.healthy() || signal(to).isPresent() || NewOutage.leavesUnproven(to)) {
+        if (!to.in()
+                || !to.healthy()
+                || signal(to).isPresent()
+                || NewOutage.missingProof(to).isPresent()) {
             return 0;
         }
         if (to.weight() == 0) {
@@ -543,7 +558,8 @@ final class GoalMoves {
                 situation.oneAnswer() ? Shares.WHOLE : situation.name().limits().returnPerChangeBp();
         ToIntFunction<Target> others = to -> refused.refuses(to) ? 0 : mayGain(to);
         Plan together = nextStep(base, allowed, growing, others);
-        Plan next = heldByOrigin(base, together) ? nextStep(base, allowed, growing, none -> 0) : together;
+        Plan alone = nextStep(base, allowed, growing, none -> 0);
+        Plan next = heldByOrigin(base, together) || addsToOverload(base, together, alone) ? alone : together;
         // A CDN in its reserve gets users back only if others leave it, or if the goal needs the reserve.
         for (CapacityLimits.Limit limit : limits.exceeded(base)) {
             List<Target> held = growing.stream().filter(limit::appliesTo).toList();
@@ -621,6 +637,13 @@ final class GoalMoves {
     private boolean heldByOrigin(Plan base, Plan step) {
         CapacityLimits.Fit fit = limits.fit(base, step, CapacityLimits.Use.NORMAL);
         return fit.by().filter(CapacityLimits.Limit::origin).isPresent() && base.moved(step) * fit.part() < MORE_BP;
+    }
+
+    /** Whether the moves that accompany a step give users to an edge that stays full, although the step fits without them. */
+    private boolean addsToOverload(Plan base, Plan together, Plan alone) {
+        return limits.exceeded(together).stream()
+                        .anyMatch(limit -> !limit.origin() && limit.load(together) > limit.load(alone) + ROUNDING_BP)
+                && part(base, alone, CapacityLimits.Use.NORMAL) == 1;
     }
 
     /** The targets that may take users back now. */

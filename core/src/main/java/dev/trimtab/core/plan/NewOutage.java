@@ -97,7 +97,11 @@ public final class NewOutage {
     /** Whether a limit would stop users if they left in all regions. */
     private static boolean reachesLimit(Target from, List<CdnId> to) {
         Situation situation = from.situation();
-        Allocation allocation = new Allocation(situation, situation.limits(), situation.published());
+        CapacityLimits limits = situation.limits();
+        if (limits.none()) {
+            return false;
+        }
+        Allocation allocation = new Allocation(situation, limits, situation.published());
         allocation.move(inAllRegions(from)
                 .map(one -> new Allocation.Users(one.region(), Optional.of(one.cdn()), one.heldBp(), List.of(to)))
                 .toList());
@@ -106,12 +110,15 @@ public final class NewOutage {
 
     // ---- users who are well where they are
 
-    /** Whether an outage has just begun in its region, and it has passed no probes since. It may hang, too. */
-    static boolean leavesUnproven(Target to) {
+    /** Why a target gets no more users when an outage has just begun in its region: it may hang, too. */
+    static Optional<String> missingProof(Target to) {
         return to.situation()
                 .probed(to.region())
-                .anyMatch(
-                        from -> notAllProbedSince(from) && !to.verdict().proof().covers(from.cdn()));
+                .filter(from -> notAllProbedSince(from) && !to.verdict().proof().covers(from.cdn()))
+                .findFirst()
+                .map(from -> "it has not been proven to work since " + from + " failed (until "
+                        + allProbedAt(to.situation(), from.verdict()).truncatedTo(ChronoUnit.SECONDS)
+                        + " at the latest)");
     }
 
     /** Whether its region may have the same outage as another one, and not know it yet. */

@@ -89,10 +89,7 @@ record RemovedCdns(Situation situation, CapacityLimits limits, BiConsumer<Region
             Target to = situation.target(users.region(), cdn);
             return to.edge() && to.usable();
         };
-        return users.toward(Stream.concat(
-                        Allocation.without(users.to(), workingEdge.negate()).stream(),
-                        Allocation.without(users.to(), workingEdge).stream())
-                .toList());
+        return users.toward(Allocation.withLast(users.to(), workingEdge.negate()));
     }
 
     // ---- where they go

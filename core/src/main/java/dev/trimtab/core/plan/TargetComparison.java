@@ -106,6 +106,20 @@ public final class TargetComparison {
                 || to.proof().after(from.target().cdn()).lasting() == from.reporting();
     }
 
+    /**
+     * Whether {@code from} fails in all networks, and {@code to} is proven and has only old errors in too few networks for a quorum.
+     * The sums of all probes would take these for part of the new fault.
+     */
+    static boolean betterInMostNetworks(Verdict from, Verdict to) {
+        Evidence taken = to.evidence();
+        return from.evidence().last().allFailed()
+                && to.proof().covers(from.target().cdn())
+                && to.state() == Verdict.State.HEALTHY
+                && !taken.failingNetworks().isEmpty()
+                && taken.freshTrimmed().failed() == 0
+                && !errorsBegin(taken);
+    }
+
     /** Whether {@code to} looks clearly better but is not proven to work yet. The next probes decide. */
     static boolean unproven(Verdict from, Verdict to) {
         return !to.proof().covers(from.target().cdn()) && looksBetter(from, to);
@@ -300,10 +314,11 @@ public final class TargetComparison {
                 || taken.fresh().ratio() - left.fresh().ratio() >= GAIN_MIN;
     }
 
+    /** Takes the median of the destination: when both slow down together, its fastest probe may be from before. */
     static boolean muchFaster(Evidence left, Evidence taken) {
-        return taken.typicalMillis() > 0
-                && left.typicalMillis() >= LATENCY_TIMES * taken.typicalMillis()
-                && left.typicalMillis() - taken.typicalMillis() >= LATENCY_SAVED_MILLIS;
+        return taken.medianMillis() > 0
+                && left.typicalMillis() >= LATENCY_TIMES * taken.medianMillis()
+                && left.typicalMillis() - taken.medianMillis() >= LATENCY_SAVED_MILLIS;
     }
 
     /**

@@ -94,6 +94,18 @@ class ProofOrderTest {
     }
 
     @Test
+    void a_pass_long_before_the_timeout_proves_nothing() {
+        b(PASS, 1_200, 30);
+        a(FAIL, 5_000, 4_000);
+        report(5_000, 5_000);
+        assertThat(bPassedAfterAFailed()).as("b may hang by now").isFalse();
+
+        b(PASS, 5_035, 30);
+        report(5_035, 5_035);
+        assertThat(bPassedAfterAFailed()).isTrue();
+    }
+
+    @Test
     void the_failure_began_with_the_first_failed_probe_of_the_newest_run() {
         a(FAIL, 1_000, 30);
         report(1_000, 1_000);

@@ -13,6 +13,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Cases whose right result no general rule checks. */
+@Tag("slow")
 class ExpectedSharesTest {
     @ParameterizedTest
     @CsvSource({"140, drain d a * until 2h", "145, fail a 100% *"})
@@ -1424,7 +1425,6 @@ class ExpectedSharesTest {
     }
 
     @Test
-    @Tag("decisions")
     void a_day_after_a_cdn_became_slow_a_restarted_controller_accepts_its_latency() {
         assertThat(lastShares("""
                 edge a weight=50
@@ -3509,6 +3509,32 @@ class ExpectedSharesTest {
                 15m fail c 0% *
                 end 15m30s
                 """)).containsEntry("c", 1_900).containsEntry("o", 1_463);
+    }
+
+    @Test
+    void an_overload_speeds_up_no_return_while_a_cdn_in_use_has_room() {
+        assertThat(lastShares("""
+                edge a weight=40
+                edge b weight=30 capacity=40%
+                edge c weight=30
+                1m fail a 100% *
+                3m fail a 0% *
+                24m10s demand 200%
+                end 26m
+                """)).isEqualTo(Map.of("a", 100, "b", 1_900, "c", 8_000));
+    }
+
+    @Test
+    void a_returning_cdn_relieves_an_overload_before_a_standby_does() {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50 capacity=99%
+                edge s
+                1m fail a 100% *
+                3m fail a 0% *
+                36m demand 200%
+                end 38m
+                """)).containsOnlyKeys("a", "b");
     }
 
     private static Map<String, Integer> lastSharesAt(String provider, String text) {

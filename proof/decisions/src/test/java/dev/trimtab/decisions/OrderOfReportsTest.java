@@ -9,6 +9,7 @@ import dev.trimtab.decisions.run.Trace;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -99,6 +100,7 @@ class OrderOfReportsTest {
     }
 
     @Test
+    @Tag("slow")
     void with_many_names_no_region_makes_room_before_its_next_probes() {
         assertThat(writes(MANY_NAMES + """
                 region default 50%
@@ -113,6 +115,7 @@ class OrderOfReportsTest {
     }
 
     @Test
+    @Tag("slow")
     void with_many_names_a_spared_region_makes_room_after_them() {
         assertThat(writes(MANY_NAMES + """
                 region default 50%
@@ -183,7 +186,7 @@ class OrderOfReportsTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3})
-    void its_approval_outlasts_a_failure_of_the_provider(int seed) {
+    void an_approval_outlasts_a_failure_of_the_provider(int seed) {
         assertThat(writes("seed " + seed + "\n" + """
                 region default 100%
                 edge a weight=50
@@ -202,7 +205,7 @@ class OrderOfReportsTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3})
-    void its_offer_ends_with_the_errors(int seed) {
+    void an_offer_ends_with_the_errors(int seed) {
         assertThat(writes("seed " + seed + "\n" + """
                 region default 100%
                 edge a weight=50
@@ -217,7 +220,7 @@ class OrderOfReportsTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3})
-    void its_offer_ends_when_the_destination_fails(int seed) {
+    void an_offer_ends_when_the_destination_fails(int seed) {
         assertThat(writes("seed " + seed + "\n" + """
                 region default 100%
                 edge a weight=50
@@ -269,6 +272,44 @@ class OrderOfReportsTest {
                 seed 2
                 end 4m
                 """)).isNotEmpty().noneMatch(write -> write.contains("a=6"));
+    }
+
+    @Test
+    void one_network_without_a_path_to_the_other_cdn_delays_no_failover() {
+        assertThat(writes("""
+                region default 100%
+                edge a weight=50
+                edge b weight=50
+                1m fail b 100% * only=network
+                5m fail a 100% *
+                end 6m
+                """)).containsExactly("5m3s default {b=10000}");
+    }
+
+    @Test
+    void a_hang_costs_one_timeout_although_the_other_cdn_gets_slower() {
+        assertThat(writes("""
+                settings default scheduled=true timeouts=true
+                region default 100%
+                edge a weight=50
+                edge b weight=50
+                1m fail a 100% *
+                1m slow b 200% *
+                end 2m
+                """)).containsExactly("1m5s default {b=10000}");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {63, 69})
+    void a_similar_slowdown_of_both_cdns_moves_no_users(int second) {
+        assertThat(writes("""
+                region default 100%%
+                edge a weight=50
+                edge b weight=50
+                %1$ds slow a 700%% *
+                %1$ds slow b 350%% *
+                end 3m
+                """.formatted(second))).isEmpty();
     }
 
     private static List<String> writes(String text) {

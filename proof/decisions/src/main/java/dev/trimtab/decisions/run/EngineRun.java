@@ -150,8 +150,11 @@ public final class EngineRun {
     private void runScheduled() {
         scheduled.assign(spec);
         while (second < request.end()) {
+            Spec before = spec;
             if (applyDueEvents()) {
-                scheduled.assign(spec);
+                if (!spec.equals(before)) {
+                    scheduled.assign(spec);
+                }
                 scheduled.silence(silent);
                 newsAt = second;
             }

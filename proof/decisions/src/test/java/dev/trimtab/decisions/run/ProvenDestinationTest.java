@@ -15,6 +15,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Users leave a failing target only for one that has passed a probe since the failure. */
@@ -71,6 +72,32 @@ class ProvenDestinationTest {
         assertThat(Duration.between(convicted, all.served.getLast().at()))
                 .as("from the verdict to the move, offset %s", offset)
                 .isLessThan(Duration.ofMillis(100));
+    }
+
+    /** The origin stalls, and answers all waiting requests when it goes on. Or requests are lost for a moment. */
+    @ParameterizedTest
+    @CsvSource({"3, 2600, false", "3, 3500, false", "9, 3000, false", "3, 800, true", "3, 1700, true", "9, 1000, true"})
+    void a_short_hang_of_both_edges_changes_nothing(int vantages, int millis, boolean lost) {
+        for (int offset = 0; offset < OFFSETS; offset += 7) {
+            VirtualInstallation all = installation(vantages, offset);
+            Instant ends = all.now().plusMillis(millis);
+            all.world = new VirtualInstallation.World() {
+                @Override
+                public boolean fails(String vantage, String cdn, Instant at) {
+                    return false;
+                }
+
+                @Override
+                public Duration responseTime(String vantage, String cdn, Instant at) {
+                    Duration waits = lost ? Duration.ofMinutes(1) : Duration.between(at, ends);
+                    return (at.isBefore(ends) ? waits : Duration.ZERO).plusMillis(30);
+                }
+            };
+
+            all.run(Duration.ofSeconds(15));
+
+            assertThat(all.served).as("offset %s", offset).hasSize(1);
+        }
     }
 
     @Test
