@@ -137,6 +137,22 @@ class ReplayCommandTest {
                         .path("state")
                         .asText())
                 .isEqualTo("healthy");
+        assertThat(json.at("/decision/verdicts/default/a").fieldNames())
+                .toIterable()
+                .containsExactlyInAnyOrder("state", "since", "attribution", "reason", "votes");
+        assertThat(json.at("/decision/verdicts/default/a/votes/0").fieldNames())
+                .toIterable()
+                .containsExactlyInAnyOrder("vantage", "network", "state", "reason");
+        out.getBuffer().setLength(0);
+
+        assertThat(run("replay", "gclb-2021-11-16", "--explain", "17:50", "-o", "json"))
+                .isZero();
+        assertThat(new ObjectMapper()
+                        .readTree(out.toString())
+                        .at("/inForce/rules/0")
+                        .fieldNames())
+                .toIterable()
+                .containsExactly("rule", "result", "numbers", "lifts");
 
         assertThat(run("replay", "gclb-2021-11-16", "--explain", "10:00")).isEqualTo(2);
         assertThat(run("replay", "gclb-2021-11-16", "--explain", "17:50", "--policy", "naive"))
@@ -185,6 +201,7 @@ class ReplayCommandTest {
     }
 
     @Test
+    @Tag("slow")
     void backtest_replays_an_incident_with_a_configuration() throws IOException {
         Path config = folder.resolve("trimtab.yaml");
         Files.writeString(config, "nonsense: true\n");

@@ -1,5 +1,6 @@
 package dev.trimtab.store;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.trimtab.core.event.Event;
 import dev.trimtab.core.name.SteeredName;
 import dev.trimtab.core.port.EventSink;
@@ -56,7 +57,12 @@ public final class Decisions implements EventSink {
     private record Extent(String name, long entries, long oldest) {}
 
     /** One entry of the history. */
-    public record Entry(Instant at, String controller, String type, String sentence, String facts) {}
+    public record Entry(
+            @JsonProperty("at") Instant at,
+            @JsonProperty("controller") String controller,
+            @JsonProperty("type") String type,
+            @JsonProperty("sentence") String sentence,
+            String facts) {}
 
     Decisions(Availability availability, String controller) {
         this.availability = availability;

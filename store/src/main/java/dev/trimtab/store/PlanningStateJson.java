@@ -122,14 +122,14 @@ final class PlanningStateJson {
             node.setAll(JSON.write(place.cache()));
         }
         place.slowness().ifPresent(slow -> node.setAll(JSON.write(slow)));
+        node.put("standing", place.state().word());
         return switch (place.state()) {
-            case TargetState.In in -> node.put("standing", "in");
-            case TargetState.Returning returning ->
-                node.put("standing", "returning").setAll(JSON.write(returning));
-            case TargetState.Eased eased -> node.put("standing", "eased").setAll(JSON.write(eased));
-            case TargetState.Out out -> node.put("standing", "out").setAll(JSON.write(Failed.of(out)));
+            case TargetState.In in -> node;
+            case TargetState.Returning returning -> node.setAll(JSON.write(returning));
+            case TargetState.Eased eased -> node.setAll(JSON.write(eased));
+            case TargetState.Out out -> node.setAll(JSON.write(Failed.of(out)));
             case TargetState.Drained drained -> {
-                node.put("standing", "drained").put("by", drained.interventionId());
+                node.put("by", drained.interventionId());
                 drained.failed().ifPresent(out -> node.setAll(JSON.write(Failed.of(out))));
                 yield node;
             }

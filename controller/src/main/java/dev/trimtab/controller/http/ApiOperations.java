@@ -413,13 +413,8 @@ final class ApiOperations {
     }
 
     private static JsonObject decisions(List<Decisions.Entry> entries) {
-        Stream<ApiJson> items = entries.stream()
-                .map(entry -> new ApiJson()
-                        .put("at", entry.at())
-                        .put("controller", entry.controller())
-                        .put("type", entry.type())
-                        .put("sentence", entry.sentence())
-                        .put("facts", new JsonObject(entry.facts())));
+        Stream<JsonObject> items =
+                entries.stream().map(entry -> ApiJson.of(entry).put("facts", new JsonObject(entry.facts())));
         return new ApiJson().put("items", items).json();
     }
 

@@ -111,12 +111,8 @@ final class StatusJson {
         return spec == null ? RegionId.DEFAULT : spec.region();
     }
 
-    private static ApiJson testWrites(Map.Entry<ProviderId, TestWriteHistory> at) {
-        return new ApiJson()
-                .put("provider", at.getKey())
-                .put("state", at.getValue().state())
-                .put("lastAccepted", at.getValue().lastAccepted())
-                .put("trials", at.getValue().newest());
+    private static JsonObject testWrites(Map.Entry<ProviderId, TestWriteHistory> at) {
+        return ApiJson.of(at.getValue()).put("provider", at.getKey().value());
     }
 
     private static ApiJson provider(RoundView view, Map.Entry<ProviderId, ProviderSpec> provider) {

@@ -212,14 +212,14 @@ public final class Rounds {
 
     /** A provider whose test writes succeed. */
     private static TestWriteHistory workingWrites() {
-        return TestWriteHistory.UNTRIED.next(new TestWriteHistory.Trial(NOW.minusSeconds(60), true, "accepted"));
+        return TestWriteHistory.UNTRIED.next(new TestWriteHistory.Attempt(NOW.minusSeconds(60), true, "accepted"));
     }
 
     /** The same round with a provider whose test writes fail. */
     public static RoundView withFailingWrites(RoundView round) {
         TestWriteHistory lost = workingWrites();
         for (int i = 0; i < TestWriteHistory.FAILURES; i++) {
-            lost = lost.next(new TestWriteHistory.Trial(NOW.minusSeconds(50 - i), false, "embedded does not answer"));
+            lost = lost.next(new TestWriteHistory.Attempt(NOW.minusSeconds(50 - i), false, "embedded does not answer"));
         }
         return new RoundView(
                 round.at(),

@@ -82,10 +82,10 @@ public record Event(
                 "A provider works again, or all providers of a name hold the same plan again"),
         PROVIDER_LACKING(
                 "provider.lacking", Severity.ALARM, "A provider has stored a plan but cannot serve it as requested"),
-        LEVER_LOST("lever_lost", Severity.ALARM, "Test writes to a provider fail"),
+        TEST_WRITES_FAIL("lever_lost", Severity.ALARM, "Test writes to a provider fail"),
         GATE_CHANGED("gate.changed", Severity.NOTICE, "The gate of an origin opened or closed"),
         GATE_REFUSED("gate.refused", Severity.ALARM, "The gate did not open, so no users are sent to its origin"),
-        LEVER_RESTORED("lever.restored", Severity.NOTICE, "Test writes to a provider succeed again"),
+        TEST_WRITES_SUCCEED("lever.restored", Severity.NOTICE, "Test writes to a provider succeed again"),
         ALL_TARGETS_RED(
                 "all_targets_red_is_us",
                 Severity.ALARM,

@@ -1,7 +1,8 @@
 package dev.trimtab.core.health;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
-import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import com.fasterxml.jackson.annotation.JsonPropertyOrder;
+import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.name.TargetId;
 import dev.trimtab.core.spec.FailureClass;
@@ -20,8 +21,9 @@ import java.util.Optional;
  * @param proof against which failing targets this one is proven to work
  * @param sameUseSince since when the target has been usable, or not, whatever its state was in that time
  */
+@JsonPropertyOrder("cdn")
 public record Verdict(
-        @JsonUnwrapped TargetId target,
+        TargetId target,
         RegionId region,
         @JsonProperty("state") State state,
         @JsonProperty("since") Instant since,
@@ -179,5 +181,10 @@ public record Verdict(
                 ? this
                 : new Verdict(
                         target, region, State.HEALTHY, since, Optional.empty(), reporting, agreeing, votes, "assumed");
+    }
+
+    @JsonProperty("cdn")
+    CdnId cdn() {
+        return target.cdn();
     }
 }

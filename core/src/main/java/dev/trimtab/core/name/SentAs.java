@@ -26,7 +26,7 @@ public @interface SentAs {
         SECONDS,
         /** A selection in which none means all: {@code "*"}, or {@code ["*"]} for a collection. */
         STAR_IF_EMPTY,
-        /** The fields of this record stand beside the others. */
+        /** The fields of this record stand beside the others; its own name is not sent. */
         UNWRAPPED
     }
 }

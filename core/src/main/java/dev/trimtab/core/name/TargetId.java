@@ -1,11 +1,9 @@
 package dev.trimtab.core.name;
 
-import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.Comparator;
 
 /** Identifies a target: one CDN of one steered name. Health and verdicts are per target. */
-public record TargetId(
-        SteeredName name, @JsonProperty("cdn") CdnId cdn) implements Comparable<TargetId> {
+public record TargetId(SteeredName name, CdnId cdn) implements Comparable<TargetId> {
     private static final Comparator<TargetId> ORDER =
             Comparator.comparing(TargetId::name).thenComparing(TargetId::cdn);
 

@@ -1,7 +1,8 @@
 package dev.trimtab.core.observe;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
-import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import com.fasterxml.jackson.annotation.JsonPropertyOrder;
+import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.HostName;
 import dev.trimtab.core.name.ProbeId;
 import dev.trimtab.core.name.TargetId;
@@ -11,8 +12,9 @@ import java.util.Comparator;
 /**
  * Identifies a check: one probe of one target for one host over one address family. An agent runs it once per interval.
  */
+@JsonPropertyOrder("cdn")
 public record CheckId(
-        @JsonUnwrapped TargetId target,
+        TargetId target,
         @JsonProperty("host") HostName host,
         @JsonProperty("probe") ProbeId probe,
         AddressFamily family)
@@ -47,5 +49,10 @@ public record CheckId(
     @JsonProperty("family")
     String ipVersion() {
         return family == AddressFamily.V4 ? "ipv4" : "ipv6";
+    }
+
+    @JsonProperty("cdn")
+    CdnId cdn() {
+        return target.cdn();
     }
 }

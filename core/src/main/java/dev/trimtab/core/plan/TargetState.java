@@ -205,6 +205,7 @@ public sealed interface TargetState {
         }
     }
 
+    /** As it is stored and sent. */
     @SentAs("state")
     default String word() {
         return switch (this) {

@@ -22,7 +22,7 @@ import java.util.function.Predicate;
 /** Safety rules about when, how much and how often DNS may change. They limit returns more than failovers. */
 final class ChangeRules {
     /** Blocks every plan while no provider accepts writes. An accepted plan would be outdated when it is written at last. */
-    static final SafetyRule LEVER_LOST = new SafetyRule(
+    static final SafetyRule TEST_WRITES_FAIL = new SafetyRule(
             "lever-lost",
             "any change while test writes to every provider of the name fail. Trimtab makes a new plan when one"
                     + " provider accepts writes again",
@@ -90,11 +90,11 @@ final class ChangeRules {
         int providers = input.name().providers().size();
         List<ProviderId> unwritable = input.unwritableProviders();
         if (input.noneWritable()) {
-            return LEVER_LOST.holds(
+            return TEST_WRITES_FAIL.holds(
                     "test writes to " + unwritable.size() + " of " + providers + " providers fail: " + unwritable,
                     "successful test writes to one of " + unwritable);
         }
-        return LEVER_LOST.allows((providers - unwritable.size()) + " of " + providers + " providers accept writes"
+        return TEST_WRITES_FAIL.allows((providers - unwritable.size()) + " of " + providers + " providers accept writes"
                 + (unwritable.isEmpty() ? "" : "; test writes fail: " + unwritable));
     }
 

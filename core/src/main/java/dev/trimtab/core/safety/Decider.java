@@ -572,7 +572,8 @@ public final class Decider {
      * A limit on the size of a move would only be evaded by smaller ones.
      */
     private boolean heldForAnyDestination(Planner.Proposal moves) {
-        Set<String> rules = new HashSet<>(List.of(ChangeRules.NAMES_AT_ONCE.name(), ChangeRules.LEVER_LOST.name()));
+        Set<String> rules =
+                new HashSet<>(List.of(ChangeRules.NAMES_AT_ONCE.name(), ChangeRules.TEST_WRITES_FAIL.name()));
         situation.spec().safetyRules().stream()
                 .filter(rule -> rule.fact() == Fact.SHARE_MOVED)
                 .forEach(rule -> rules.add(rule.id()));

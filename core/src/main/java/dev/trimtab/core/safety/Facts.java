@@ -56,7 +56,7 @@ final class Facts {
             case ORIGIN_PROJECTED_SHARE -> projected();
             case ORIGIN_RPS -> originRps();
             case ORIGIN_PROJECTED_RPS -> projectedRps();
-            case LEVERS_LOST -> Value.of(input.unwritableProviders().size());
+            case UNWRITABLE_PROVIDERS -> Value.of(input.unwritableProviders().size());
             case TARGETS_OUT ->
                 Value.of(input.name().targets().stream()
                         .filter(target -> target.weight(region) > 0 && shares.of(target.cdn()) == 0)

@@ -39,7 +39,7 @@ public final class SafetyReview {
             TargetRules.KNOWN_TARGETS,
             TargetRules.ALL_TARGETS_RED,
             TargetRules.QUORUM,
-            ChangeRules.LEVER_LOST,
+            ChangeRules.TEST_WRITES_FAIL,
             TargetRules.LIVE_EDGE,
             TargetRules.ORIGIN_LOAD,
             // For returns; the second one also for rebalancing.

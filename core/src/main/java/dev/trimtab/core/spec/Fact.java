@@ -44,7 +44,7 @@ public enum Fact {
             Unit.RATE,
             Of.ORIGIN_MAX_RPS,
             "requests a second at the origin under the plan: its load now, scaled by the projected load"),
-    LEVERS_LOST("levers.lost", Unit.COUNT, Of.NOTHING, "providers of the name whose API cannot be used"),
+    UNWRITABLE_PROVIDERS("levers.lost", Unit.COUNT, Of.NOTHING, "providers of the name whose API cannot be used"),
     TARGETS_OUT(
             "targets.out", Unit.COUNT, Of.NOTHING, "targets with a configured weight that get no share in the plan");
 

@@ -12,16 +12,20 @@ import java.util.stream.Stream;
 
 /**
  * Whether a provider accepts our writes, judged by its test writes. It counts as lost after
- * {@link #FAILURES} failures among the last {@link #TRIALS} test writes, and as working again after {@link #SUCCESSES}
+ * {@link #FAILURES} failures among the last {@link #ATTEMPTS} test writes, and as working again after {@link #SUCCESSES}
  * successes in a row.
  *
  * @param newest the last test writes, the newest last
  * @param lastAccepted when a test write was last accepted; empty when none ever was
  * @param steered the last tests with the records of a steered name, at most {@link #REFUSALS}, the newest last
  */
-public record TestWriteHistory(State state, List<Trial> newest, Optional<Instant> lastAccepted, List<Trial> steered) {
+public record TestWriteHistory(
+        @JsonProperty("state") State state,
+        @JsonProperty("trials") List<Attempt> newest,
+        @JsonProperty("lastAccepted") Optional<Instant> lastAccepted,
+        List<Attempt> steered) {
     /** This many test writes are kept. */
-    public static final int TRIALS = 5;
+    public static final int ATTEMPTS = 5;
 
     /** This many failures among them mean that the provider accepts no writes. */
     public static final int FAILURES = 3;
@@ -66,7 +70,7 @@ public record TestWriteHistory(State state, List<Trial> newest, Optional<Instant
      * @param at when its result was known
      * @param answer the answer of the provider, in one sentence
      */
-    public record Trial(
+    public record Attempt(
             @JsonProperty("at") Instant at,
             @JsonProperty("accepted") boolean accepted,
             @JsonProperty("answer") String answer) {
@@ -81,27 +85,27 @@ public record TestWriteHistory(State state, List<Trial> newest, Optional<Instant
     }
 
     /** After another test with the records of a steered name. It changes no {@link State}, so it delays no failover. */
-    public TestWriteHistory nextSteered(Trial trial) {
-        List<Trial> trials = Stream.concat(steered.stream(), Stream.of(trial))
+    public TestWriteHistory nextSteered(Attempt attempt) {
+        List<Attempt> attempts = Stream.concat(steered.stream(), Stream.of(attempt))
                 .skip(Math.max(0, steered.size() + 1 - REFUSALS))
                 .toList();
-        return new TestWriteHistory(state, newest, lastAccepted, trials);
+        return new TestWriteHistory(state, newest, lastAccepted, attempts);
     }
 
     /** Whether the provider accepts a text record, but not the records that steer users. */
     public boolean refusesSteered() {
-        return steered.size() >= REFUSALS && steered.stream().allMatch(Trial::failed);
+        return steered.size() >= REFUSALS && steered.stream().allMatch(Attempt::failed);
     }
 
     /** The last answer to the records of a steered name; empty before the first one. */
-    public Optional<Trial> newestSteered() {
+    public Optional<Attempt> newestSteered() {
         return steered.isEmpty() ? Optional.empty() : Optional.of(steered.get(steered.size() - 1));
     }
 
     /** Whether to test the records of a steered name with the next test write. */
     public boolean steeredDue(Instant now) {
         return newestSteered()
-                .filter(Trial::accepted)
+                .filter(Attempt::accepted)
                 .map(last -> ClockSkewGuard.over(last.at().plus(STEERED_EVERY), STEERED_EVERY, now))
                 .orElse(true);
     }
@@ -112,16 +116,16 @@ public record TestWriteHistory(State state, List<Trial> newest, Optional<Instant
     }
 
     /** The state after another test write. */
-    public TestWriteHistory next(Trial trial) {
-        List<Trial> trials = new ArrayList<>(newest);
-        trials.add(trial);
-        List<Trial> last = trials.subList(Math.max(0, trials.size() - TRIALS), trials.size());
-        Optional<Instant> accepted = trial.failed() ? lastAccepted : Optional.of(trial.at());
+    public TestWriteHistory next(Attempt attempt) {
+        List<Attempt> attempts = new ArrayList<>(newest);
+        attempts.add(attempt);
+        List<Attempt> last = attempts.subList(Math.max(0, attempts.size() - ATTEMPTS), attempts.size());
+        Optional<Instant> accepted = attempt.failed() ? lastAccepted : Optional.of(attempt.at());
         return new TestWriteHistory(next(last, accepted.isPresent()), last, accepted, steered);
     }
 
-    private State next(List<Trial> last, boolean proven) {
-        boolean well = last.size() >= SUCCESSES && recent(last).stream().noneMatch(Trial::failed);
+    private State next(List<Attempt> last, boolean proven) {
+        boolean well = last.size() >= SUCCESSES && recent(last).stream().noneMatch(Attempt::failed);
         if (well) {
             return State.WORKS;
         }
@@ -138,7 +142,7 @@ public record TestWriteHistory(State state, List<Trial> newest, Optional<Instant
 
     /** When the next test write may start: immediately before the first one, and earlier than usual after a failure. */
     public Instant dueAt(Duration every) {
-        return newestTrial().map(trial -> trial.at().plus(pause(every))).orElse(Instant.EPOCH);
+        return newestAttempt().map(attempt -> attempt.at().plus(pause(every))).orElse(Instant.EPOCH);
     }
 
     /** Whether the next test write may start now. Tolerates a clock that was set back. */
@@ -147,30 +151,30 @@ public record TestWriteHistory(State state, List<Trial> newest, Optional<Instant
     }
 
     private Duration pause(Duration every) {
-        boolean soon = recent(newest).stream().anyMatch(Trial::failed) && TROUBLED_EVERY.compareTo(every) < 0;
+        boolean soon = recent(newest).stream().anyMatch(Attempt::failed) && TROUBLED_EVERY.compareTo(every) < 0;
         return soon ? TROUBLED_EVERY : every;
     }
 
     /** The newest test write; empty before the first one. */
-    public Optional<Trial> newestTrial() {
+    public Optional<Attempt> newestAttempt() {
         return newest.isEmpty() ? Optional.empty() : Optional.of(newest.get(newest.size() - 1));
     }
 
     /** Summary of the last test writes, with numbers. */
     public String sentence() {
-        Optional<Trial> failure = newest.stream().filter(Trial::failed).reduce((older, newer) -> newer);
+        Optional<Attempt> failure = newest.stream().filter(Attempt::failed).reduce((older, newer) -> newer);
         return failures(newest) + " of the last " + newest.size() + " test writes failed"
                 + lastAccepted
                         .map(at -> ", last success at " + at.truncatedTo(ChronoUnit.SECONDS))
                         .orElse(", none ever succeeded")
-                + failure.map(trial -> ", last failure: " + trial.answer()).orElse("");
+                + failure.map(attempt -> ", last failure: " + attempt.answer()).orElse("");
     }
 
-    private static List<Trial> recent(List<Trial> trials) {
-        return trials.subList(Math.max(0, trials.size() - SUCCESSES), trials.size());
+    private static List<Attempt> recent(List<Attempt> attempts) {
+        return attempts.subList(Math.max(0, attempts.size() - SUCCESSES), attempts.size());
     }
 
-    private static long failures(List<Trial> trials) {
-        return trials.stream().filter(Trial::failed).count();
+    private static long failures(List<Attempt> attempts) {
+        return attempts.stream().filter(Attempt::failed).count();
     }
 }

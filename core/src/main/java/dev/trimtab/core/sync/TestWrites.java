@@ -139,10 +139,10 @@ public final class TestWrites {
         Instant start = ports.now();
         Optional<Leadership.Lease> lease = ports.leadership().lease();
         if (Leadership.objection(lease, 0, timeout).isEmpty()) {
-            trial(provider)
-                    .ifPresentOrElse(trial -> update(provider.id(), trial), () -> postponed(provider.id(), start));
+            attempt(provider)
+                    .ifPresentOrElse(attempt -> update(provider.id(), attempt), () -> postponed(provider.id(), start));
             if (of(provider.id())
-                            .newestTrial()
+                            .newestAttempt()
                             .filter(newest -> newest.accepted() && !newest.at().isBefore(start))
                             .isPresent()
                     && of(provider.id()).steeredDue(start)) {
@@ -196,30 +196,31 @@ public final class TestWrites {
     }
 
     private void updateSteered(ProviderId provider, SteeredName at, SteeredTest.Outcome outcome) {
-        Optional<TestWriteHistory.Trial> trial = switch (outcome) {
+        Optional<TestWriteHistory.Attempt> attempt = switch (outcome) {
             case SteeredTest.Outcome.Accepted accepted ->
-                Optional.of(new TestWriteHistory.Trial(ports.now(), true, "accepted"));
+                Optional.of(new TestWriteHistory.Attempt(ports.now(), true, "accepted"));
             case SteeredTest.Outcome.Refused(String reason) ->
-                Optional.of(new TestWriteHistory.Trial(ports.now(), false, reason));
+                Optional.of(new TestWriteHistory.Attempt(ports.now(), false, reason));
             case SteeredTest.Outcome.Unclear unclear -> Optional.empty();
         };
-        if (trial.isEmpty()) {
+        if (attempt.isEmpty()) {
             return;
         }
         TestWriteHistory before = of(provider);
-        TestWriteHistory after = before.nextSteered(trial.get());
+        TestWriteHistory after = before.nextSteered(attempt.get());
         histories.put(provider, after);
         if (after.refusesSteered() && !before.refusesSteered()) {
             String refused = " accepts a text record, but refuses the records that steer users, tried at "
-                    + at.withoutDot() + ": " + trial.get().answer()
+                    + at.withoutDot() + ": " + attempt.get().answer()
                     + ". Plans are still sent. Check with `trimtab provider check " + provider + " --write`";
             ports.events()
-                    .accept(event(Event.Type.LEVER_LOST, trial.get().at(), provider, refused)
+                    .accept(event(Event.Type.TEST_WRITES_FAIL, attempt.get().at(), provider, refused)
                             .with("state", "STEERED_REFUSED")
                             .with("waiting", 0));
         } else if (before.refusesSteered() && !after.refusesSteered()) {
             String accepts = " accepts the records that steer users again";
-            ports.events().accept(event(Event.Type.LEVER_RESTORED, trial.get().at(), provider, accepts));
+            ports.events()
+                    .accept(event(Event.Type.TEST_WRITES_SUCCEED, attempt.get().at(), provider, accepts));
         }
     }
 
@@ -243,31 +244,31 @@ public final class TestWrites {
      * Sends a test write. Empty when it was throttled: the provider may still accept calls for a failover, for which
      * the remaining calls are reserved.
      */
-    private Optional<TestWriteHistory.Trial> trial(DnsProvider provider) {
+    private Optional<TestWriteHistory.Attempt> attempt(DnsProvider provider) {
         try {
             WriteResult result = provider.testWrite(timeout);
             return result instanceof WriteResult.Throttled
                     ? Optional.empty()
-                    : Optional.of(new TestWriteHistory.Trial(
+                    : Optional.of(new TestWriteHistory.Attempt(
                             ports.now(), result instanceof WriteResult.Accepted, result.sentence()));
         } catch (RuntimeException bug) {
             Instant now = ports.now();
             ports.events().accept(Event.of(Event.Type.ROUND_FAILED, now, provider.id() + ": " + bug));
-            return Optional.of(new TestWriteHistory.Trial(now, false, bug.toString()));
+            return Optional.of(new TestWriteHistory.Attempt(now, false, bug.toString()));
         }
     }
 
-    private void update(ProviderId provider, TestWriteHistory.Trial trial) {
+    private void update(ProviderId provider, TestWriteHistory.Attempt attempt) {
         reportThrottledAt.remove(provider);
         TestWriteHistory before = of(provider);
-        TestWriteHistory after = before.next(trial);
+        TestWriteHistory after = before.next(attempt);
         histories.put(provider, after);
         if (after.state().troubled() && !before.state().troubled()) {
-            ports.events().accept(lost(provider, after, trial.at()));
+            ports.events().accept(lost(provider, after, attempt.at()));
         } else if (before.state().troubled() && !after.state().troubled()) {
             String accepts = " accepts writes again: the last " + TestWriteHistory.SUCCESSES
                     + " test writes were accepted. Waiting plans are written now";
-            ports.events().accept(event(Event.Type.LEVER_RESTORED, trial.at(), provider, accepts));
+            ports.events().accept(event(Event.Type.TEST_WRITES_SUCCEED, attempt.at(), provider, accepts));
         }
     }
 
@@ -284,7 +285,7 @@ public final class TestWrites {
                 : ". Plans of its " + there.size() + " names are tried at most every "
                         + TestWriteHistory.TROUBLED_EVERY.toSeconds()
                         + " s. Check whether its credentials may write TXT at _trimtab-canary";
-        return event(Event.Type.LEVER_LOST, now, provider, ": " + probe.sentence() + follows)
+        return event(Event.Type.TEST_WRITES_FAIL, now, provider, ": " + probe.sentence() + follows)
                 .with("state", probe.state())
                 .with("names", there.size())
                 .with("waiting", probe.state() == TestWriteHistory.State.LOST ? alone : 0);

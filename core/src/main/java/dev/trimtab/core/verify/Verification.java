@@ -1,8 +1,7 @@
 package dev.trimtab.core.verify;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
-import com.fasterxml.jackson.annotation.JsonTypeInfo;
-import com.fasterxml.jackson.annotation.JsonTypeName;
+import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import dev.trimtab.core.name.Shares;
 import dev.trimtab.core.records.RecordSet;
 import dev.trimtab.core.spec.Answer;
@@ -29,7 +28,7 @@ import java.util.stream.Collectors;
  * for each CDN, and would look like a vote. A status of the provider, such as Route 53's {@code INSYNC}, means something at
  * only one vendor.
  */
-@JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "state")
+@JsonPropertyOrder("state")
 public sealed interface Verification {
     /**
      * All servers that answer return the written targets and no others.
@@ -37,7 +36,6 @@ public sealed interface Verification {
      * @param servers servers that answer
      * @param silent servers that do not answer
      */
-    @JsonTypeName("converged")
     record Converged(int servers, int silent) implements Verification {
         @JsonProperty("detail")
         public String sentence() {
@@ -51,7 +49,6 @@ public sealed interface Verification {
      *
      * @param otherBp part of the answering servers that return a target which was not written, in basis points
      */
-    @JsonTypeName("spreading")
     record Spreading(@JsonProperty("detail") String what, int otherBp) implements Verification {}
 
     /**
@@ -60,12 +57,20 @@ public sealed interface Verification {
      * @param otherBp as for {@link Spreading}
      * @param noneBp part of the answering servers without the records, in basis points
      */
-    @JsonTypeName("diverged")
     record Diverged(@JsonProperty("detail") String what, int otherBp, int noneBp) implements Verification {}
 
     /** No server answered. */
-    @JsonTypeName("unseen")
     record Unseen(@JsonProperty("detail") String why) implements Verification {}
+
+    @JsonProperty("state")
+    default String word() {
+        return switch (this) {
+            case Converged converged -> "converged";
+            case Spreading spreading -> "spreading";
+            case Diverged diverged -> "diverged";
+            case Unseen unseen -> "unseen";
+        };
+    }
 
     /** How long servers may cache the answer of their own backend (default of PowerDNS' packet and query caches). */
     Duration SERVER_CACHE_MAX = Duration.ofSeconds(80);

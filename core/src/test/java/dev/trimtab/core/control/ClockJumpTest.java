@@ -123,7 +123,7 @@ class ClockJumpTest {
     void test_writes_continue_at_their_normal_interval() {
         Duration every = Duration.ofMinutes(5);
         TestWriteHistory history =
-                TestWriteHistory.UNTRIED.next(new TestWriteHistory.Trial(NOW.plus(AHEAD), true, "accepted"));
+                TestWriteHistory.UNTRIED.next(new TestWriteHistory.Attempt(NOW.plus(AHEAD), true, "accepted"));
         assertThat(history.due(every, NOW)).isTrue();
         assertThat(history.due(every, NOW.plus(AHEAD).plusSeconds(299))).isFalse();
         assertThat(history.due(every, NOW.plus(AHEAD).plusSeconds(300))).isTrue();

@@ -39,7 +39,7 @@ class ProviderWritableTest {
         world.run(Duration.ofMinutes(21));
 
         assertThat(world.provider.canaries()).isEqualTo(5);
-        assertThat(world.eventTypes()).doesNotContain(Event.Type.LEVER_LOST, Event.Type.LEVER_RESTORED);
+        assertThat(world.eventTypes()).doesNotContain(Event.Type.TEST_WRITES_FAIL, Event.Type.TEST_WRITES_SUCCEED);
         assertThat(history().state()).isEqualTo(TestWriteHistory.State.WORKS);
     }
 
@@ -47,7 +47,7 @@ class ProviderWritableTest {
     void failing_test_writes_are_reported_once_with_numbers() {
         lose();
 
-        Event lost = event(Event.Type.LEVER_LOST);
+        Event lost = event(Event.Type.TEST_WRITES_FAIL);
         assertThat(lost.type().severity()).isEqualTo(Event.Severity.ALARM);
         assertThat(lost.sentence())
                 .contains(
@@ -60,7 +60,7 @@ class ProviderWritableTest {
         assertThat(world.view().decision().because()).contains("test writes to [dns] fail");
 
         world.run(Duration.ofMinutes(30));
-        assertThat(world.eventTypes()).containsOnlyOnce(Event.Type.LEVER_LOST);
+        assertThat(world.eventTypes()).containsOnlyOnce(Event.Type.TEST_WRITES_FAIL);
     }
 
     @Test
@@ -95,7 +95,7 @@ class ProviderWritableTest {
         world.provider.condition(Condition.WELL);
         world.run(Duration.ofSeconds(95));
 
-        assertThat(event(Event.Type.LEVER_RESTORED).sentence()).contains("the last 3 test writes were accepted");
+        assertThat(event(Event.Type.TEST_WRITES_SUCCEED).sentence()).contains("the last 3 test writes were accepted");
         assertThat(history().state()).isEqualTo(TestWriteHistory.State.WORKS);
         assertThat(world.published().of(A)).isZero();
         assertThat(world.published().of(B)).isEqualTo(10_000);
@@ -141,7 +141,7 @@ class ProviderWritableTest {
     void test_writes_that_never_succeeded_are_reported_but_do_not_block_a_failover() {
         world.provider.condition(Condition.NO_TEST_WRITE);
         world.run(Duration.ofMinutes(3));
-        assertThat(event(Event.Type.LEVER_LOST).sentence()).contains("none ever succeeded", "_trimtab-canary");
+        assertThat(event(Event.Type.TEST_WRITES_FAIL).sentence()).contains("none ever succeeded", "_trimtab-canary");
         assertThat(history().state()).isEqualTo(TestWriteHistory.State.UNPROVEN);
 
         world.fail(A, FailureClass.STATUS);
@@ -158,7 +158,7 @@ class ProviderWritableTest {
         world.run(Duration.ofMinutes(14));
         assertThat(world.provider.canaries() - canaries).isBetween(15, 21);
         assertThat(history().state()).isEqualTo(TestWriteHistory.State.WORKS);
-        assertThat(world.eventTypes()).doesNotContain(Event.Type.LEVER_LOST);
+        assertThat(world.eventTypes()).doesNotContain(Event.Type.TEST_WRITES_FAIL);
         world.run(Duration.ofMinutes(5));
         assertThat(world.events)
                 .filteredOn(event -> event.sentence().contains("it is unknown whether it accepts writes"))
@@ -181,7 +181,7 @@ class ProviderWritableTest {
                 .hasSize(3)
                 .allSatisfy(set -> assertThat(set.shares().bp()).containsOnlyKeys(A, B));
         assertThat(free.provider.look(TRIED).holding()).isEqualTo(Snapshot.Holding.ABSENT);
-        assertThat(free.eventTypes()).doesNotContain(Event.Type.LEVER_LOST);
+        assertThat(free.eventTypes()).doesNotContain(Event.Type.TEST_WRITES_FAIL);
     }
 
     @Test
@@ -189,11 +189,13 @@ class ProviderWritableTest {
         World free = new World(FakeDnsProvider.EXACT.withFreeSteeredTest());
         free.provider.refuse(TRIED, "LUA records are off");
         free.run(Duration.ofMinutes(2));
-        assertThat(free.eventTypes()).as("one refusal may be a lost connection").doesNotContain(Event.Type.LEVER_LOST);
+        assertThat(free.eventTypes())
+                .as("one refusal may be a lost connection")
+                .doesNotContain(Event.Type.TEST_WRITES_FAIL);
         free.run(Duration.ofMinutes(5));
 
         assertThat(free.events)
-                .filteredOn(event -> event.type() == Event.Type.LEVER_LOST)
+                .filteredOn(event -> event.type() == Event.Type.TEST_WRITES_FAIL)
                 .singleElement()
                 .satisfies(event -> assertThat(event.sentence())
                         .contains("trimtab-test.steer.example.com", "LUA records are off", "Plans are still sent"));
@@ -203,7 +205,7 @@ class ProviderWritableTest {
 
         free.provider.refuse(TRIED, "");
         free.run(Duration.ofMinutes(6));
-        assertThat(free.eventTypes()).containsOnlyOnce(Event.Type.LEVER_RESTORED);
+        assertThat(free.eventTypes()).containsOnlyOnce(Event.Type.TEST_WRITES_SUCCEED);
     }
 
     @Test
@@ -227,7 +229,7 @@ class ProviderWritableTest {
 
         assertThat(free.provider.look(TRIED).raw()).contains("shop.example.net.");
         assertThat(free.events)
-                .filteredOn(event -> event.type() == Event.Type.LEVER_LOST)
+                .filteredOn(event -> event.type() == Event.Type.TEST_WRITES_FAIL)
                 .singleElement()
                 .satisfies(event -> assertThat(event.sentence()).contains("has records of others"));
     }
@@ -267,7 +269,7 @@ class ProviderWritableTest {
         assertThat(world.published().of(A)).isEqualTo(5_000);
         world.provider.condition(Condition.READ_ONLY);
         world.run(Duration.ofMinutes(6));
-        assertThat(world.eventTypes()).contains(Event.Type.LEVER_LOST);
+        assertThat(world.eventTypes()).contains(Event.Type.TEST_WRITES_FAIL);
     }
 
     private TestWriteHistory history() {

@@ -47,7 +47,7 @@ class OwnRulesTest {
             Map.entry(Fact.ORIGIN_PROJECTED_SHARE, 1_900L),
             Map.entry(Fact.ORIGIN_RPS, 500L),
             Map.entry(Fact.ORIGIN_PROJECTED_RPS, 950L),
-            Map.entry(Fact.LEVERS_LOST, 1L),
+            Map.entry(Fact.UNWRITABLE_PROVIDERS, 1L),
             Map.entry(Fact.TARGETS_OUT, 1L)));
 
     @Test

@@ -57,7 +57,7 @@ class TestWriteHistoryTest {
     void the_last_five_test_writes_and_the_last_success_are_kept() {
         TestWriteHistory history = after("+fffffff");
 
-        assertThat(history.newest()).hasSize(TestWriteHistory.TRIALS);
+        assertThat(history.newest()).hasSize(TestWriteHistory.ATTEMPTS);
         assertThat(history.lastAccepted()).contains(START.plusSeconds(1));
         assertThat(history.sentence())
                 .contains("5 of the last 5 test writes failed", "2026-11-24T10:00:01Z", "no answer");
@@ -69,7 +69,7 @@ class TestWriteHistoryTest {
     }
 
     private static Instant newestAt(TestWriteHistory history) {
-        return history.newestTrial().orElseThrow().at();
+        return history.newestAttempt().orElseThrow().at();
     }
 
     /** After test writes one second apart: {@code +} succeeded, {@code f} failed. */
@@ -77,7 +77,7 @@ class TestWriteHistoryTest {
         TestWriteHistory history = TestWriteHistory.UNTRIED;
         for (int i = 0; i < trials.length(); i++) {
             boolean accepted = trials.charAt(i) == '+';
-            history = history.next(new TestWriteHistory.Trial(
+            history = history.next(new TestWriteHistory.Attempt(
                     START.plusSeconds(i + 1), accepted, accepted ? "accepted" : "no answer"));
         }
         return history;

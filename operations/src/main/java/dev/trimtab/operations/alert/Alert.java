@@ -46,7 +46,7 @@ public record Alert(
         BLIND("blind", Event.Severity.ALARM, Duration.ofSeconds(30), Sentence.REPORT_AGAIN),
         /**
          * A provider accepts no writes, so a failover would not reach it; or it does not say whether a person holds the
-         * records, so returns wait.
+         * records, so returns wait. It keeps this older name, because that is stored.
          */
         LEVER_LOST("lever-lost", Event.Severity.ALARM, Duration.ZERO, Sentence.ACCEPTS_AGAIN),
         /** Some name servers of a provider do not have the records, so users may get no address. */

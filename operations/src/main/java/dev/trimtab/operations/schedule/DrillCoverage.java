@@ -4,6 +4,7 @@ import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_ABSENT;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import dev.trimtab.core.name.SteeredName;
 import dev.trimtab.core.spec.DrillSchedule;
 import dev.trimtab.core.spec.DrillTemplate;
@@ -41,6 +42,7 @@ public final class DrillCoverage {
      * @param next when a schedule starts it next, or skips it
      * @param overdue whether a schedule was due more than a day ago, and no run has passed since then, or within its minimum gap before
      */
+    @JsonPropertyOrder({"kind", "lastPassedAt", "run"})
     public record Cell(
             SteeredName name,
             @JsonProperty("kind") Drill.Kind kind,

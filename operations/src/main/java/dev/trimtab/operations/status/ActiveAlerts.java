@@ -357,8 +357,8 @@ public final class ActiveAlerts {
                 over.put(
                         Alert.key(Kind.LEVER_LOST, provider.value()),
                         Sentence.NO_TEST_WRITES.with("provider", provider));
-            } else if (!history.newestTrial()
-                    .map(TestWriteHistory.Trial::accepted)
+            } else if (!history.newestAttempt()
+                    .map(TestWriteHistory.Attempt::accepted)
                     .orElse(false)) {
                 unclear.add(Alert.key(Kind.LEVER_LOST, provider.value()));
             }
@@ -381,10 +381,10 @@ public final class ActiveAlerts {
                         provider,
                         "history",
                         history.newestSteered()
-                                .map(TestWriteHistory.Trial::answer)
+                                .map(TestWriteHistory.Attempt::answer)
                                 .orElse(""));
         ProblemBuilder problem = new ProblemBuilder(
-                        ActiveProblem.Type.LEVER_LOST, provider.value(), Kind.LEVER_LOST.severity(), what)
+                        ActiveProblem.Type.TEST_WRITES_FAIL, provider.value(), Kind.LEVER_LOST.severity(), what)
                 .action(lost ? "" : Sentence.PLANS_ARE_SENT.text())
                 .waitsFor(lost ? Sentence.PLANS_WAIT.with("successes", TestWriteHistory.SUCCESSES) : "")
                 .remedy(new Remedy.Look(
@@ -405,7 +405,7 @@ public final class ActiveAlerts {
                 .findFirst()
                 .flatMap(first -> unreadableHold(first, provider))
                 .map(hold -> new ProblemBuilder(
-                                ActiveProblem.Type.LEVER_LOST,
+                                ActiveProblem.Type.TEST_WRITES_FAIL,
                                 provider.value(),
                                 Kind.LEVER_LOST.severity(),
                                 Sentence.AT_PROVIDER.with(

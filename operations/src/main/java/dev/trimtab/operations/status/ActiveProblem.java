@@ -72,7 +72,7 @@ public record ActiveProblem(
         /** A CDN has more users than it can serve. */
         OVERLOADED("overloaded"),
         /** Test writes to a provider fail. */
-        LEVER_LOST("lever-lost"),
+        TEST_WRITES_FAIL("lever-lost"),
         STORE_UNAVAILABLE("store-unavailable"),
         /** Another writer changes our records. */
         EXTERNAL_CHANGE("external-change"),
@@ -114,7 +114,7 @@ public record ActiveProblem(
         /** The page of {@code docs/runbooks} that says what to do. */
         public String runbook() {
             return switch (this) {
-                case FAILOVER, FAILOVER_BLOCKED, LEVER_LOST, OVERLOADED, EMERGENCY_SIGN_IN, CONTROLLER -> word;
+                case FAILOVER, FAILOVER_BLOCKED, TEST_WRITES_FAIL, OVERLOADED, EMERGENCY_SIGN_IN, CONTROLLER -> word;
                 case CONTROL_LOOP_STOPPED -> "controller-down";
                 case NOT_PROBED, BLIND, VANTAGE_IGNORED -> "quorum-lost";
                 case STORE_UNAVAILABLE -> "store-away";
@@ -219,6 +219,7 @@ public record ActiveProblem(
         return Stream.of(what, action, waitsFor).filter(part -> !part.isEmpty()).collect(Collectors.joining(". "));
     }
 
+    /** The remedy is sent twice: as this command, and as the request that the API derives from it. */
     @JsonProperty("command")
     String command() {
         return remedy.command();

@@ -409,7 +409,7 @@ public final class ActiveProblems {
 
     private static boolean explains(ActiveProblem problem, String provider) {
         return switch (problem.type()) {
-            case LEVER_LOST, EXTERNAL_CHANGE -> problem.subject().equals(provider);
+            case TEST_WRITES_FAIL, EXTERNAL_CHANGE -> problem.subject().equals(provider);
             case FAILOVER_BLOCKED -> problem.subject().endsWith(Blocker.Kind.PROVIDER.word() + " " + provider);
             default -> false;
         };

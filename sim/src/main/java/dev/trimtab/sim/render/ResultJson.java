@@ -52,12 +52,11 @@ public final class ResultJson {
             .as(double.class, value -> BigDecimal.valueOf(value).setScale(DECIMALS, RoundingMode.HALF_UP))
             .mapper();
 
-    /** A past decision has fewer fields than one in the API, and one other name. */
+    /** A past decision has fewer fields than one in the API. */
     private static final ObjectMapper MOMENTS = new JsonOutput()
             .mapper()
             .addMixIn(Verdict.class, BriefVerdict.class)
-            .addMixIn(Vote.class, BriefVote.class)
-            .addMixIn(RuleResult.class, OutcomeAsResult.class);
+            .addMixIn(Vote.class, BriefVote.class);
 
     @JsonIncludeProperties({"state", "since", "attribution", "reason", "votes"})
     private interface BriefVerdict {}
@@ -65,9 +64,15 @@ public final class ResultJson {
     @JsonIncludeProperties({"vantage", "network", "state", "reason"})
     private interface BriefVote {}
 
-    interface OutcomeAsResult {
-        @JsonProperty("result")
-        RuleResult.Outcome outcome();
+    /** The API calls {@code result} {@code outcome}. */
+    private record Rule(
+            @JsonProperty("rule") String rule,
+            @JsonProperty("result") RuleResult.Outcome outcome,
+            @JsonProperty("numbers") String reason,
+            @JsonProperty("lifts") String lifts) {
+        static Rule of(RuleResult result) {
+            return new Rule(result.rule(), result.outcome(), result.reason(), result.lifts());
+        }
     }
 
     private record Audit(
@@ -88,7 +93,7 @@ public final class ResultJson {
             @JsonProperty("because") String because,
             @JsonProperty("text") List<String> text,
             @JsonProperty("plan") Optional<Explained> plan,
-            @JsonProperty("rules") List<RuleResult> rules,
+            @JsonProperty("rules") List<Rule> rules,
             @JsonProperty("verdicts") SortedMap<RegionId, SortedMap<CdnId, Verdict>> verdicts) {
         Decided(
                 Instant at,
@@ -101,7 +106,7 @@ public final class ResultJson {
                     decision.because(),
                     explanation.text(),
                     decision.wanted().map(Explained::of),
-                    decision.rules(),
+                    decision.rules().stream().map(Rule::of).toList(),
                     verdicts);
         }
     }

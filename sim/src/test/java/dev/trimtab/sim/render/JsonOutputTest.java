@@ -40,6 +40,7 @@ class JsonOutputTest {
                 @JsonProperty("id") @SentAs("number") int id,
                 @JsonProperty("text") String text) {
             @SentAs("text")
+            @SuppressWarnings("UnusedMethod") // Jackson calls it
             String firstLetter() {
                 return text.substring(0, 1);
             }
