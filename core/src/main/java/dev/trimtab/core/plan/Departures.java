@@ -186,7 +186,7 @@ final class Departures {
                 .or(other -> !other.sorryPage()
                         && situation.reached(mayReturnFrom(other))
                         && (TargetComparison.clearlyBetter(failing, other.verdict())
-                                || (lastWorkingEdge(other)
+                                || (onlyChoice(other)
                                         && TargetComparison.betterInMostNetworks(failing, other.verdict())))
                         && originWaitsUntil(failing, other).isEmpty());
         Predicate<Target> unproven = other -> lacksProof(failing, other);
@@ -209,11 +209,10 @@ final class Departures {
                 () -> Optional.of(keeps + reports.orElseGet(() -> whyStay(from, awaited))));
     }
 
-    private boolean lastWorkingEdge(Target to) {
+    /** Whether it is an edge, and no other target works. */
+    private boolean onlyChoice(Target to) {
         return to.edge()
-                && targets()
-                        .noneMatch(other ->
-                                !other.cdn().equals(to.cdn()) && other.edge() && other.usable() && !other.drained());
+                && targets().noneMatch(other -> !other.cdn().equals(to.cdn()) && other.usable() && !other.drained());
     }
 
     /** The end of the sentence that begins with the share that a failing target keeps. */

@@ -557,9 +557,8 @@ final class GoalMoves {
         int allowed =
                 situation.oneAnswer() ? Shares.WHOLE : situation.name().limits().returnPerChangeBp();
         ToIntFunction<Target> others = to -> refused.refuses(to) ? 0 : mayGain(to);
-        Plan together = nextStep(base, allowed, growing, others);
-        Plan alone = nextStep(base, allowed, growing, none -> 0);
-        Plan next = heldByOrigin(base, together) || addsToOverload(base, together, alone) ? alone : together;
+        Plan together = stepSparingFullEdges(base, allowed, growing, others);
+        Plan next = heldByOrigin(base, together) ? nextStep(base, allowed, growing, none -> 0) : together;
         // A CDN in its reserve gets users back only if others leave it, or if the goal needs the reserve.
         for (CapacityLimits.Limit limit : limits.exceeded(base)) {
             List<Target> held = growing.stream().filter(limit::appliesTo).toList();
@@ -639,11 +638,18 @@ final class GoalMoves {
         return fit.by().filter(CapacityLimits.Limit::origin).isPresent() && base.moved(step) * fit.part() < MORE_BP;
     }
 
-    /** Whether the moves that accompany a step give users to an edge that stays full, although the step fits without them. */
-    private boolean addsToOverload(Plan base, Plan together, Plan alone) {
-        return limits.exceeded(together).stream()
-                        .anyMatch(limit -> !limit.origin() && limit.load(together) > limit.load(alone) + ROUNDING_BP)
-                && part(base, alone, CapacityLimits.Use.NORMAL) == 1;
+    /** An edge that stays full gets no users along with a step, unless the step needs that exchange. They would have to leave it again. */
+    private Plan stepSparingFullEdges(Plan base, int allowed, List<Target> growing, ToIntFunction<Target> others) {
+        Plan step = nextStep(base, allowed, growing, others);
+        List<CapacityLimits.Limit> full = limits.exceeded(step).stream()
+                .filter(limit -> !limit.origin() && !limit.allows(base))
+                .toList();
+        if (full.isEmpty()) {
+            return step;
+        }
+        Refused spared = Refused.NOTHING.withFull(full);
+        Plan sparing = nextStep(base, allowed, growing, to -> spared.refuses(to) ? 0 : others.applyAsInt(to));
+        return part(base, sparing, CapacityLimits.Use.NORMAL) == 1 ? sparing : step;
     }
 
     /** The targets that may take users back now. */
