@@ -17,6 +17,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
 import java.util.stream.IntStream;
 
 /**
@@ -25,6 +26,8 @@ import java.util.stream.IntStream;
  * @param operations those with a fixed path before those with a parameter in the same place
  */
 record ApiContract(JsonObject json, List<Operation> operations) {
+    static final ApiContract BUNDLED = read();
+
     /** When a follower passes a request on to the leader, if the client prefers that. The contract names it as {@code x-forward}. */
     enum Forward {
         /** The default. Reads and dry runs skip a leader that gave no answer a moment ago. */
@@ -68,6 +71,11 @@ record ApiContract(JsonObject json, List<Operation> operations) {
             return path.replaceAll("\\{(\\w+)}", ":$1");
         }
 
+        /** Its path with a value for its only parameter. The value must need no escaping. */
+        String pathWith(String value) {
+            return path.replaceFirst("\\{\\w+}", Matcher.quoteReplacement(value));
+        }
+
         boolean reads() {
             return method.equals(HttpMethod.GET);
         }
@@ -82,7 +90,7 @@ record ApiContract(JsonObject json, List<Operation> operations) {
         }
     }
 
-    static ApiContract read() {
+    private static ApiContract read() {
         JsonObject json;
         try (InputStream in = ApiContract.class.getResourceAsStream("openapi.json")) {
             if (in == null) {

@@ -247,7 +247,6 @@ final class ApiOperations {
                     "start" + kind.title(),
                     request -> create(
                             request,
-                            kind.path(),
                             (body, actor) -> interventions.preview(kind, body, actor),
                             (body, actor) ->
                                     interventions.start(kind, body, actor, IdempotencyKey.of(request, actor))));
@@ -283,7 +282,6 @@ final class ApiOperations {
                 "startDrill",
                 request -> create(
                         request,
-                        "drill-runs",
                         drills::preview,
                         (body, actor) -> drills.start(body, actor, IdempotencyKey.of(request, actor))));
         drillCommand("abortDrill", request -> drills.abort());
@@ -300,7 +298,6 @@ final class ApiOperations {
                 "applyConfig",
                 request -> create(
                         request,
-                        "config/revisions",
                         (body, actor) -> configs.preview(body.whole(), actor),
                         (body, actor) -> {
                             Optional<IdempotencyKey> key = IdempotencyKey.of(request, actor);
@@ -398,7 +395,6 @@ final class ApiOperations {
     /** Creates a resource and answers with its location, or only shows the result for a dry run. */
     private static void create(
             RoutingContext request,
-            String path,
             BiFunction<RequestSchema.Checked, String, JsonObject> preview,
             BiFunction<RequestSchema.Checked, String, JsonObject> start) {
         RequestSchema.Checked body = ApiExchange.checked(request);
@@ -408,7 +404,8 @@ final class ApiOperations {
             return;
         }
         JsonObject started = start.apply(body, actor);
-        request.response().putHeader("Location", "/v1/" + path + "/" + started.getString("id"));
+        String path = ApiExchange.operation(request).orElseThrow().path();
+        request.response().putHeader("Location", path + "/" + started.getString("id"));
         ApiExchange.json(request, 201, started);
     }
 

@@ -45,7 +45,7 @@ public final class ApiServer implements AutoCloseable {
     private final ApiOperations operations;
     private final ConsoleConnection console;
     private final LeaderProxy leader;
-    private final ApiContract contract = ApiContract.read();
+    private final ApiContract contract = ApiContract.BUNDLED;
 
     public ApiServer(Vertx vertx, ApiSettings settings, ApiPorts ports) {
         this.vertx = vertx;

@@ -37,19 +37,18 @@ final class InterventionRoutes {
         this.ports = ports;
     }
 
-    /** The kinds of interventions with their paths. */
+    /** The kinds of interventions with their events. */
     enum Kind {
-        DRAIN("drains", Event.Type.DRAIN_STARTED, Event.Type.DRAIN_EXTENDED, Event.Type.DRAIN_ENDED),
-        PIN("pins", Event.Type.PIN_STARTED, Event.Type.PIN_EXTENDED, Event.Type.PIN_ENDED),
-        FREEZE("freezes", Event.Type.FREEZE_STARTED, Event.Type.FREEZE_EXTENDED, Event.Type.FREEZE_ENDED);
+        DRAIN(Event.Type.DRAIN_STARTED, Event.Type.DRAIN_EXTENDED, Event.Type.DRAIN_ENDED),
+        PIN(Event.Type.PIN_STARTED, Event.Type.PIN_EXTENDED, Event.Type.PIN_ENDED),
+        FREEZE(Event.Type.FREEZE_STARTED, Event.Type.FREEZE_EXTENDED, Event.Type.FREEZE_ENDED);
 
-        private final String path;
         private final Event.Type started;
         private final Event.Type extended;
         private final Event.Type ended;
 
-        Kind(String path, Event.Type started, Event.Type extended, Event.Type ended) {
-            this.path = path;
+        Kind(Event.Type started, Event.Type extended, Event.Type ended) {
+
             this.started = started;
             this.extended = extended;
             this.ended = ended;
@@ -61,10 +60,6 @@ final class InterventionRoutes {
                 case Intervention.Pin pin -> PIN;
                 case Intervention.Freeze freeze -> FREEZE;
             };
-        }
-
-        String path() {
-            return path;
         }
 
         String word() {
@@ -375,8 +370,9 @@ final class InterventionRoutes {
         if (!expected.test(tag(ApiJson.of(known)))) {
             throw new ApiProblem(
                     ApiProblem.Code.PRECONDITION_FAILED,
-                    kind.word() + " " + known.id() + " has changed since you read it: GET /v1/" + kind.path + "/"
-                            + known.id() + " shows it as it is now");
+                    kind.word() + " " + known.id() + " has changed since you read it: GET "
+                            + ApiContract.BUNDLED.operation(kind.word()).pathWith(known.id())
+                            + " shows it as it is now");
         }
     }
 

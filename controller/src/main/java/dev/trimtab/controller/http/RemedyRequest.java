@@ -16,11 +16,11 @@ final class RemedyRequest {
     static Optional<JsonObject> of(Remedy remedy) {
         return switch (remedy) {
             case Remedy.End(Intervention intervention, String condition) ->
-                Optional.of(request("DELETE", path(intervention) + "/" + intervention.id()));
-            case Remedy.AbortDrill(String run, String condition) ->
-                Optional.of(request("POST", "/v1/drill-runs/" + run + "/abort"));
+                Optional.of(
+                        request("end" + InterventionRoutes.Kind.of(intervention).title(), intervention.id()));
+            case Remedy.AbortDrill(String run, String condition) -> Optional.of(request("abortDrill", run));
             case Remedy.Approve approve ->
-                Optional.of(request("POST", "/v1/names/" + approve.name() + "/approvals")
+                Optional.of(request("approve", approve.name().toString())
                         .put("body", new JsonObject().put("digest", approve.digest())));
             case Remedy.Drain drain -> {
                 ApiJson body = started()
@@ -30,14 +30,14 @@ final class RemedyRequest {
                 if (!drain.overriddenRule().isEmpty()) {
                     body.put("overrideRules", List.of(drain.overriddenRule()));
                 }
-                yield Optional.of(request("POST", "/v1/drains").put("body", body.json()));
+                yield Optional.of(request("startDrain", "").put("body", body.json()));
             }
             case Remedy.Pin pin -> {
                 ApiJson body = started()
                         .put("name", pin.name())
                         .put("shares", Map.of(pin.cdn(), Shares.WHOLE))
                         .putIfPresent("region", pin.region());
-                yield Optional.of(request("POST", "/v1/pins").put("body", body.json()));
+                yield Optional.of(request("startPin", "").put("body", body.json()));
             }
             case Remedy.Adopt adopt -> Optional.empty();
             case Remedy.Look look -> Optional.empty();
@@ -46,15 +46,13 @@ final class RemedyRequest {
         };
     }
 
-    private static JsonObject request(String method, String path) {
-        return new JsonObject().put("method", method).put("path", path);
+    /** @param parameter the value in the path; empty if the path has none */
+    private static JsonObject request(String operationId, String parameter) {
+        ApiContract.Operation operation = ApiContract.BUNDLED.operation(operationId);
+        return new JsonObject().put("method", operation.method().name()).put("path", operation.pathWith(parameter));
     }
 
     private static ApiJson started() {
         return new ApiJson().put("ttl", Remedy.TTL).put("reason", Remedy.REASON);
-    }
-
-    private static String path(Intervention intervention) {
-        return "/v1/" + InterventionRoutes.Kind.of(intervention).path();
     }
 }

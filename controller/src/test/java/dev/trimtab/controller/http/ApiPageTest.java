@@ -164,7 +164,7 @@ class ApiPageTest {
 
     private static String operations() {
         StringBuilder rows = new StringBuilder();
-        JsonObject paths = ApiContract.read().json().getJsonObject("paths");
+        JsonObject paths = ApiContract.BUNDLED.json().getJsonObject("paths");
         for (String path : paths.fieldNames()) {
             for (String method : paths.getJsonObject(path).fieldNames()) {
                 JsonObject operation = paths.getJsonObject(path).getJsonObject(method);

@@ -41,7 +41,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * contract. A renamed constant keeps its word through {@code JsonOutput.as} in {@link ApiJson}.
  */
 class ApiWordsTest {
-    private static final JsonObject CONTRACT = ApiContract.read().json();
+    private static final JsonObject CONTRACT = ApiContract.BUNDLED.json();
 
     static Stream<Arguments> the_constants_are_the_words_of_the_contract() {
         return Stream.of(

@@ -63,7 +63,7 @@ class ConsoleContractIT {
     /** Without an answer to these, the console makes no further requests. */
     private static final Set<String> ANSWERED = Set.of("session", "signInWays", "weights");
 
-    private final ApiContract contract = ApiContract.read();
+    private final ApiContract contract = ApiContract.BUNDLED;
     private final Vertx vertx = Vertx.vertx();
     private final HttpClient browser = HttpClient.newHttpClient();
     private final Set<String> reached = ConcurrentHashMap.newKeySet();

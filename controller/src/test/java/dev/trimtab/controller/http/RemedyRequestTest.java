@@ -9,6 +9,7 @@ import dev.trimtab.operations.status.Remedy;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** The request of a problem moves the same users as its command. */
@@ -35,6 +36,14 @@ class RemedyRequestTest {
     void a_pin_leaves_out_other_regions() {
         assertThat(body(new Remedy.Pin(WWW, EDGE, Optional.of(EU), "")).getString("region"))
                 .isEqualTo("eu");
+    }
+
+    @Test
+    void method_and_path_come_from_the_contract() {
+        assertThat(Stream.of(new Remedy.AbortDrill("run-1", ""), new Remedy.Pin(WWW, EDGE, Optional.empty(), ""))
+                        .map(remedy -> RemedyRequest.of(remedy).orElseThrow())
+                        .map(request -> request.getString("method") + " " + request.getString("path")))
+                .containsExactly("POST /v1/drill-runs/run-1/abort", "POST /v1/pins");
     }
 
     private static JsonObject body(Remedy remedy) {

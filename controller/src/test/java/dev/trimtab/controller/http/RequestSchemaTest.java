@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Requests against the real contract. */
 class RequestSchemaTest {
-    private static final ApiContract CONTRACT = ApiContract.read();
+    private static final ApiContract CONTRACT = ApiContract.BUNDLED;
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
