@@ -31,6 +31,11 @@ class DrillProperties {
     private static final int SECONDS = 120;
 
     @Test
+    void a_drill_ends_at_the_shares_that_the_engine_chooses_without_it() {
+        Seeds.forAll(1, DrillProperties::compare);
+    }
+
+    @Test
     @Tag("slow")
     void ten_drills_end_at_the_shares_that_the_engine_chooses_without_them() {
         Seeds.forAll(10, DrillProperties::compare);
