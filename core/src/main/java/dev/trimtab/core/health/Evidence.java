@@ -18,7 +18,7 @@ import java.util.SortedMap;
  *     the quorum needs, count as no worse than the next one, so that a minority cannot raise the ratio
  * @param baseline the target's long-term failure ratio
  * @param latencyFactor latency of the newest probes divided by the usual latency: 1 is usual, 0 is unknown
- * @param typicalMillis median over the networks of the total time of each check's fastest new probe; 0 when unknown
+ * @param fastestMillis median over the networks of the total time of each check's fastest new probe; 0 when unknown
  * @param medianMillis the same for the median of each check's new probes, which shows a slowdown sooner
  * @param failingNetworks the probes within {@code detect.window} of each network in which more fail than random errors
  *     explain, and still do
@@ -34,7 +34,7 @@ public record Evidence(
         ProbeCounts trimmed,
         double baseline,
         double latencyFactor,
-        int typicalMillis,
+        int fastestMillis,
         int medianMillis,
         SortedMap<Network, ProbeCounts> failingNetworks,
         ProbeCounts freshTrimmed,
@@ -69,7 +69,7 @@ public record Evidence(
             ProbeCounts trimmed,
             double baseline,
             double latencyFactor,
-            int typicalMillis) {
+            int fastestMillis) {
         this(
                 last,
                 present,
@@ -79,8 +79,8 @@ public record Evidence(
                 trimmed,
                 baseline,
                 latencyFactor,
-                typicalMillis,
-                typicalMillis,
+                fastestMillis,
+                fastestMillis,
                 Collections.emptySortedMap(),
                 fresh,
                 present.failed() == 0 ? present.probes() : 0);
@@ -96,7 +96,7 @@ public record Evidence(
                 trimmed,
                 baseline,
                 factor,
-                typicalMillis,
+                fastestMillis,
                 medianMillis,
                 failingNetworks,
                 freshTrimmed,

@@ -116,9 +116,9 @@ public final class NewOutage {
                 .probed(to.region())
                 .filter(from -> notAllProbedSince(from) && !to.verdict().proof().covers(from.cdn()))
                 .findFirst()
-                .map(from -> "it has not been proven to work since " + from + " failed (until "
+                .map(from -> from + " has just failed, and it may fail too; its next probes decide, by "
                         + allProbedAt(to.situation(), from.verdict()).truncatedTo(ChronoUnit.SECONDS)
-                        + " at the latest)");
+                        + " at the latest");
     }
 
     /** Whether its region may have the same outage as another one, and not know it yet. */

@@ -14,7 +14,7 @@ import java.util.Optional;
  * The fact that a CDN is slow while its users are away. A controller that starts meanwhile learns this latency as the usual one,
  * and calls the CDN healthy. For planning it stays slow until it gets faster, or keeps up with the other edges.
  *
- * @param millis see {@link Evidence#typicalMillis}
+ * @param millis see {@link Evidence#fastestMillis}
  * @param factor see {@link Evidence#latencyFactor}
  */
 public record Slowness(
@@ -31,7 +31,7 @@ public record Slowness(
     static Optional<Slowness> of(Target target) {
         Verdict verdict = target.verdict();
         Evidence evidence = verdict.evidence();
-        int present = evidence.typicalMillis();
+        int present = evidence.fastestMillis();
         Optional<Slowness> known = remembered(target);
         if (!verdict.slowOnly() || present == 0) {
             return known.filter(slow -> target.healthy()
@@ -64,7 +64,7 @@ public record Slowness(
 
     /** Whether a HEALTHY verdict may rest on a wrong usual latency, and the CDN is not known to be faster. */
     private boolean mayBeHiddenIn(Verdict healthy) {
-        int present = healthy.evidence().typicalMillis();
+        int present = healthy.evidence().fastestMillis();
         return beforeGapIn(healthy) && (present == 0 || !clearlyLess(present, millis));
     }
 

@@ -317,8 +317,8 @@ public final class TargetComparison {
     /** Takes the median of the destination: when both slow down together, its fastest probe may be from before. */
     static boolean muchFaster(Evidence left, Evidence taken) {
         return taken.medianMillis() > 0
-                && left.typicalMillis() >= LATENCY_TIMES * taken.medianMillis()
-                && left.typicalMillis() - taken.medianMillis() >= LATENCY_SAVED_MILLIS;
+                && left.fastestMillis() >= LATENCY_TIMES * taken.medianMillis()
+                && left.fastestMillis() - taken.medianMillis() >= LATENCY_SAVED_MILLIS;
     }
 
     /**

@@ -222,7 +222,7 @@ class BrownoutTest {
         assertThat(scene.state(A)).isEqualTo(Verdict.State.DEGRADED);
         assertThat(scene.of(A).cause()).contains(FailureClass.LATENCY);
         assertThat(scene.of(A).evidence().latencyFactor()).isBetween(2.0, 3.0);
-        assertThat(scene.of(A).evidence().typicalMillis()).isBetween(200, 300);
+        assertThat(scene.of(A).evidence().fastestMillis()).isBetween(200, 300);
         assertThat(scene.of(B).evidence().latencyFactor()).isBetween(0.9, 1.1);
 
         scene.faults = (vantage, cdn, kind) -> cdn.equals(A) ? Fault.slow(1.3) : Fault.NONE;

@@ -92,7 +92,7 @@ final class DrillGuardrails {
         if (run.stage().drains() && (unseen || verdict.state() == Verdict.State.DEGRADED)) {
             broken.add(taker + "is " + verdict.state() + ": " + verdict.reason());
         }
-        int millis = verdict.evidence().typicalMillis();
+        int millis = verdict.evidence().fastestMillis();
         limits.latency()
                 .filter(limit -> millis > limit.toMillis())
                 .ifPresent(

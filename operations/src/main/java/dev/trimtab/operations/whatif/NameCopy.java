@@ -142,7 +142,7 @@ record NameCopy(Spec spec, NameSpec name, List<RegionId> regions, ShareDivision 
                 was.proof());
     }
 
-    private static Evidence evidence(ProbeCounts all, double latencyFactor, int typicalMillis) {
-        return new Evidence(all, all, all, all, all, all, Evidence.BASELINE_START, latencyFactor, typicalMillis);
+    private static Evidence evidence(ProbeCounts all, double latencyFactor, int fastestMillis) {
+        return new Evidence(all, all, all, all, all, all, Evidence.BASELINE_START, latencyFactor, fastestMillis);
     }
 }
