@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -313,7 +314,13 @@ public record Situation(
 
     /** The targets in a region, in an order that does not depend on the configuration file. */
     Stream<Target> targets(RegionId region) {
-        return name.targets().stream().map(TargetSpec::cdn).sorted().map(cdn -> target(region, cdn));
+        // A decision asks hundreds of times, and a stream that sorts is slow.
+        Target[] all = new Target[name.targets().size()];
+        for (int i = 0; i < all.length; i++) {
+            all[i] = target(region, name.targets().get(i).cdn());
+        }
+        Arrays.sort(all, (one, other) -> one.cdn().compareTo(other.cdn()));
+        return Arrays.stream(all);
     }
 
     /** The same without sorry pages, which have no health. */
