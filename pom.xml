@@ -106,12 +106,13 @@
     <!-- `make demo` needs no tests. Unlike maven.test.skip it leaves the (empty) test jars, which other modules ask for. -->
     <tests.notCompiled>false</tests.notCompiled>
 
-    <!-- JVM arguments of the tests: quick compilation, which halves their CPU time; one round instead of 10 000 for the password of
-         the key stores that Vert.x holds in memory; Hazelcast's reach into the JDK, Netty's native code. -->
-    <test.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmx768m -Dkeystore.pkcs12.keyPbeIterationCount=1 --add-modules java.se --add-exports java.base/jdk.internal.ref=ALL-UNNAMED --add-opens java.base/java.lang=ALL-UNNAMED --add-opens java.base/sun.nio.ch=ALL-UNNAMED --add-opens java.management/sun.management=ALL-UNNAMED --add-opens jdk.management/com.sun.management.internal=ALL-UNNAMED --enable-native-access=ALL-UNNAMED</test.jvm>
-    <!-- For modules whose tests compute for minutes: full compilation, with little inlining, which would cost more than it saves.
-         They use one JVM, because a second one would compile the same code again. -->
-    <test.jvm.computing>-XX:MaxInlineLevel=4 -XX:FreqInlineSize=60 -XX:InlineSmallCode=800 -XX:+UseSerialGC -Xmx1g</test.jvm.computing>
+    <!-- JVM arguments of the tests: quick compilation, which halves their CPU time; no full collections while classes load; one round
+         instead of 10 000 for the password of the key stores that Vert.x holds in memory;
+         Hazelcast's reach into the JDK, Netty's native code. -->
+    <test.jvm>${test.pages} -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=256m -Xmx768m -Dkeystore.pkcs12.keyPbeIterationCount=1 --add-modules java.se --add-exports java.base/jdk.internal.ref=ALL-UNNAMED --add-opens java.base/java.lang=ALL-UNNAMED --add-opens java.base/sun.nio.ch=ALL-UNNAMED --add-opens java.management/sun.management=ALL-UNNAMED --add-opens jdk.management/com.sun.management.internal=ALL-UNNAMED --enable-native-access=ALL-UNNAMED</test.jvm>
+    <!-- For modules whose tests compute for minutes: full compilation, with little inlining, which would cost more than it saves. -->
+    <test.jvm.computing>${test.pages} -XX:MaxInlineLevel=4 -XX:FreqInlineSize=60 -XX:InlineSmallCode=800 -XX:+UseSerialGC -Xmx1g</test.jvm.computing>
+    <test.pages/>
   </properties>
 
   <dependencyManagement>
@@ -418,6 +419,17 @@
         <analysis.main>-proc:none</analysis.main>
         <analysis.tests>-proc:none</analysis.tests>
       </properties>
+    </profile>
+    <!-- `make test`: no module computes for long enough to gain from full compilation. -->
+    <profile>
+      <id>quick</id>
+      <properties><test.jvm.computing>${test.jvm}</test.jvm.computing></properties>
+    </profile>
+    <!-- Huge pages save the tests about a tenth of their CPU time. Where they are disabled, the JVM must not print a warning. -->
+    <profile>
+      <id>linux</id>
+      <activation><os><name>linux</name></os></activation>
+      <properties><test.pages>-XX:+UseTransparentHugePages -Xlog:pagesize=off</test.pages></properties>
     </profile>
   </profiles>
 </project>

@@ -45,4 +45,11 @@
       <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId></plugin>
     </plugins>
   </build>
+  <profiles>
+    <!-- `make test`: these tests often wait, and hardly another module can run beside them. -->
+    <profile>
+      <id>quick</id>
+      <properties><forkCount>2</forkCount></properties>
+    </profile>
+  </profiles>
 </project>

@@ -89,4 +89,11 @@
       </plugin>
     </plugins>
   </build>
+  <profiles>
+    <!-- `make test`: these tests often wait, and hardly another module can run beside them. -->
+    <profile>
+      <id>quick</id>
+      <properties><forkCount>2</forkCount></properties>
+    </profile>
+  </profiles>
 </project>

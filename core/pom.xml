@@ -33,4 +33,11 @@
       </plugin>
     </plugins>
   </build>
+  <profiles>
+    <!-- For `make test`, which runs these tests in a process of their own. -->
+    <profile>
+      <id>quick</id>
+      <properties><skipTests>true</skipTests></properties>
+    </profile>
+  </profiles>
 </project>

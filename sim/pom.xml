@@ -27,7 +27,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
-        <configuration><argLine>${test.jvm.computing}</argLine><forkCount>1</forkCount></configuration>
+        <configuration><argLine>${test.jvm.computing}</argLine></configuration>
       </plugin>
     </plugins>
   </build>

@@ -11,6 +11,7 @@ import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -40,6 +41,7 @@ class MeasuredCurveTest {
     }
 
     @Test
+    @Tag("slow")
     void a_replay_uses_the_newest_curve_and_says_so() throws IOException {
         String all = "{\"items\": [" + WITHOUT + "," + QUICK + "," + SLOW + "]}";
 

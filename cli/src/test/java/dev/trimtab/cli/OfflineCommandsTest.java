@@ -127,6 +127,7 @@ class OfflineCommandsTest {
     }
 
     @Test
+    @Tag("slow")
     void whatif_uses_regions_only_if_all_providers_support_them() throws Exception {
         Path original = repository().resolve("docs/examples/trimtab.yaml");
         Path withEmbedded = Files.writeString(

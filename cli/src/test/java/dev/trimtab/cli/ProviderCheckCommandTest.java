@@ -73,6 +73,7 @@ class ProviderCheckCommandTest {
     }
 
     @Test
+    @Tag("slow")
     void it_warns_about_name_servers_at_a_steered_cdn() throws Exception {
         Path file = Path.of(small());
         Files.writeString(

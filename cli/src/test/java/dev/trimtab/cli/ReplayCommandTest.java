@@ -119,6 +119,7 @@ class ReplayCommandTest {
     }
 
     @Test
+    @Tag("slow")
     void explain_describes_a_past_time_as_text_and_json() throws IOException {
         assertThat(run("replay", "gclb-2021-11-16", "--explain", "17:50")).isZero();
         assertThat(out.toString())

@@ -13,6 +13,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -88,6 +89,7 @@ class StatusPageCommandIT {
     }
 
     @Test
+    @Tag("slow")
     void a_bucket_is_written_with_the_standard_environment_variables() throws Exception {
         try (FakeBucket vendor = new FakeBucket("status", true)) {
             assertThat(pushed(vendor, "s3://status/www")).startsWith("0 ").contains("rerouted as of");

@@ -15,7 +15,7 @@ class ArchitectureTest {
     private static final String CORE = "dev.trimtab.core";
     private static final String BAD = "dev.trimtab.arch.bad";
 
-    private static final JavaClasses STANDING = new ClassFileImporter()
+    static final JavaClasses STANDING = new ClassFileImporter()
             .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
             .importPackages(CORE);
     private static final JavaClasses BROKEN = new ClassFileImporter().importPackages(BAD);

@@ -94,13 +94,14 @@ class TestPartsTest {
 
     private static List<String> faults(String name, String source, List<String> parts, String programs) {
         List<String> faults = new ArrayList<>();
-        boolean runs = TAKEN.matcher(name).matches()
+        boolean fine = TAKEN.matcher(name).matches()
                 || ABSTRACT.matcher(source).find()
+                || !CASE.matcher(source).find()
                 || NAMED.matcher(programs)
                         .results()
                         .anyMatch(named ->
                                 named.group(1) == null ? name.equals(named.group(2)) : name.endsWith(named.group(2)));
-        if (CASE.matcher(source).find() && !runs) {
+        if (!fine) {
             faults.add(name + ": neither Maven nor a script runs it");
         }
         Set<String> tags =

@@ -7,8 +7,6 @@ import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaCodeUnit;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption;
 import dev.trimtab.core.control.ControlLoop;
 import dev.trimtab.core.port.DnsProvider;
 import dev.trimtab.core.sync.SteeredTest;
@@ -29,9 +27,7 @@ import org.junit.jupiter.api.Test;
 class WritePathTest {
     private static final int TYPES_MAX = 30;
 
-    private static final JavaClasses CORE = new ClassFileImporter()
-            .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
-            .importPackages("dev.trimtab.core");
+    private static final JavaClasses CORE = ArchitectureTest.STANDING;
 
     @Test
     void few_types_are_between_the_loop_and_a_write() {

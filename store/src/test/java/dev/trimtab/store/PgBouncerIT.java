@@ -180,6 +180,7 @@ class PgBouncerIT {
     }
 
     @Nested
+    @Tag("services")
     class Plans extends OpenStores.Plans {
         Plans() {
             super(where());

@@ -7,11 +7,13 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.Statement;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The server for other tests keeps acknowledged data after a kill and leaves no files behind. */
 class PostgresServerTest {
     @Test
+    @Tag("slow")
     void keeps_acknowledged_data_after_a_kill_and_leaves_no_files_behind() throws Exception {
         Path folder;
         try (PostgresServer server = PostgresServer.start()) {

@@ -296,13 +296,10 @@ final class ApiOperations {
         drillCommand("closeDrillFinding", request -> DrillReports.close(ApiExchange.body(request)));
         blocking(
                 "applyConfig",
-                request -> create(
-                        request,
-                        (body, actor) -> configs.preview(body.whole(), actor),
-                        (body, actor) -> {
-                            Optional<IdempotencyKey> key = IdempotencyKey.of(request, actor);
-                            return given.once(key, () -> configs.apply(body.whole(), actor, key));
-                        }));
+                request -> create(request, (body, actor) -> configs.preview(body.whole(), actor), (body, actor) -> {
+                    Optional<IdempotencyKey> key = IdempotencyKey.of(request, actor);
+                    return given.once(key, () -> configs.apply(body.whole(), actor, key));
+                }));
         blocking(
                 "acceptConfig",
                 request -> change(

@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** With G1, which large installations use. */
@@ -13,6 +14,7 @@ final class HeapMonitorIT {
     private static final int HEAP_MB = 128;
 
     @Test
+    @Tag("slow")
     void garbage_does_not_count_as_a_full_heap_but_live_objects_do() throws Exception {
         Process process = new ProcessBuilder(
                         System.getProperty("java.home") + "/bin/java",

@@ -15,6 +15,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -42,6 +43,7 @@ final class MetricsRouteIT {
     }
 
     @Test
+    @Tag("slow")
     void a_client_that_does_not_read_gets_nothing_rendered_and_delays_no_other() throws Exception {
         URI metrics = serve(this::part);
 

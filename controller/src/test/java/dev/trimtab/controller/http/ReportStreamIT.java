@@ -32,6 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The stream of accepted reports, with clients that read all, select names or do not read. */
@@ -94,6 +95,7 @@ class ReportStreamIT extends AgainstRunningApi {
     }
 
     @Test
+    @Tag("slow")
     void a_client_that_does_not_read_loses_reports_learns_their_number_and_delays_nothing() throws Exception {
         int offered = 60_000;
         try (Socket slowClient = new Socket("127.0.0.1", URI.create(api.url).getPort())) {

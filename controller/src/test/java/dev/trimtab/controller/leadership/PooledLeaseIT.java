@@ -11,9 +11,11 @@ import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The leadership row through a real PgBouncer, where a connection has no fixed session. */
+@Tag("slow")
 class PooledLeaseIT extends PostgresLeaseIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
 

@@ -108,6 +108,7 @@ class AlertmanagerRouteIT {
     }
 
     @Test
+    @Tag("slow")
     void an_unavailable_server_delays_no_other_and_receives_alerts_later() throws Exception {
         try (Receiver hanging = new Receiver();
                 Leader leader = leader(7, hanging.url(), server.url())) {

@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -111,6 +112,7 @@ class PeopleServicesTest {
     }
 
     @Test
+    @Tag("slow")
     void an_outage_that_grows_calls_again_and_its_end_resolves_all_alerts() throws Exception {
         receiver.status = 202;
         try (Leader leader = leader(pagerDuty())) {

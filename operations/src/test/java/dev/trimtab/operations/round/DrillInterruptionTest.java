@@ -26,6 +26,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -79,6 +80,7 @@ class DrillInterruptionTest {
 
     @ParameterizedTest(name = "{0}, {1}")
     @MethodSource("kindsAndPhases")
+    @Tag("slow")
     void the_effect_is_gone_a_lease_and_five_seconds_after_the_leader(Drill.Kind kind, Phase phase) {
         reach(kind, phase);
         int writes = world.writes();

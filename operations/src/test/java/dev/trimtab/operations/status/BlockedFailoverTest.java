@@ -361,6 +361,7 @@ class BlockedFailoverTest {
     }
 
     @Test
+    @Tag("slow")
     void five_percent_of_failing_probes_raise_no_alarm() {
         assertThat(eventsInNoise(Duration.ofMinutes(5))).isNotEmpty().doesNotContain(Event.Type.FAILOVER_BLOCKED);
     }

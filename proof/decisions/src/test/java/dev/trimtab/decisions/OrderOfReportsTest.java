@@ -186,6 +186,7 @@ class OrderOfReportsTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3})
+    @Tag("slow")
     void an_approval_outlasts_a_failure_of_the_provider(int seed) {
         assertThat(writes("seed " + seed + "\n" + """
                 region default 100%
@@ -220,6 +221,7 @@ class OrderOfReportsTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3})
+    @Tag("slow")
     void an_offer_ends_when_the_destination_fails(int seed) {
         assertThat(writes("seed " + seed + "\n" + """
                 region default 100%
@@ -262,6 +264,7 @@ class OrderOfReportsTest {
     }
 
     @Test
+    @Tag("slow")
     void no_region_makes_room_on_a_cdn_that_has_the_same_errors_there() {
         assertThat(writes("""
                 region default 50%

@@ -14,6 +14,12 @@ import org.junit.jupiter.api.Test;
 /** {@code make decisions CASE=seed} tells the story of a case that fails here. */
 class RandomCasesTest {
     @Test
+    void one_case_breaks_no_rule() {
+        breakNoRule(1);
+    }
+
+    @Test
+    @Tag("slow")
     void five_cases_break_no_rule() {
         breakNoRule(5);
     }

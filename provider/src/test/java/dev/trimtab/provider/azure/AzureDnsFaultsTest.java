@@ -64,6 +64,7 @@ class AzureDnsFaultsTest extends AzureTestCase {
     }
 
     @Test
+    @Tag("slow")
     void no_more_writes_are_sent_within_a_minute_than_the_service_accepts_for_a_zone() {
         failover(400);
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.trimtab.provider.aws.Xml;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class XmlTest {
@@ -50,6 +51,7 @@ class XmlTest {
     }
 
     @Test
+    @Tag("slow")
     void mutated_documents_are_parsed_or_refused_without_an_exception() {
         String good = "<R><A>one</A><B><C>two &amp; three</C></B></R>";
         Random random = new Random(53);

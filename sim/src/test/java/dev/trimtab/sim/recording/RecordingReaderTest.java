@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 final class RecordingReaderTest {
@@ -61,6 +62,7 @@ final class RecordingReaderTest {
     }
 
     @Test
+    @Tag("slow")
     void a_changed_byte_is_detected_or_has_no_effect() throws Exception {
         byte[] whole = tape().bytes();
         List<RecordingEntry> all = new ArrayList<>();

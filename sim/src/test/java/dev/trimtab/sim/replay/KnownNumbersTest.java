@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -25,6 +26,7 @@ class KnownNumbersTest {
 
     @ParameterizedTest
     @CsvSource({"cloudflare-2025-11-18", "fastly-2021-06-08", "partial-region-brownout"})
+    @Tag("slow")
     void the_oracle_with_capacity_limits_is_at_least_as_good_as_the_simple_policies(String id) {
         Script script = Scripts.shipped(id);
         double oracle =

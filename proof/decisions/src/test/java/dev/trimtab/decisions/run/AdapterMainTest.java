@@ -9,12 +9,14 @@ import dev.trimtab.decisions.cases.CaseText;
 import java.io.IOException;
 import java.io.Writer;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class AdapterMainTest {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     @Test
+    @Tag("slow")
     void the_adapter_answers_each_request_in_one_line() throws IOException, InterruptedException {
         ObjectNode request = JSON.valueToTree(CaseText.read("""
                 settings fast

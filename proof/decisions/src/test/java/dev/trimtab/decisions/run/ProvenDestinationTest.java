@@ -77,6 +77,7 @@ class ProvenDestinationTest {
     /** The origin stalls, and answers all waiting requests when it goes on. Or requests are lost for a moment. */
     @ParameterizedTest
     @CsvSource({"3, 2600, false", "3, 3500, false", "9, 3000, false", "3, 800, true", "3, 1700, true", "9, 1000, true"})
+    @Tag("slow")
     void a_short_hang_of_both_edges_changes_nothing(int vantages, int millis, boolean lost) {
         for (int offset = 0; offset < OFFSETS; offset += 7) {
             VirtualInstallation all = installation(vantages, offset);
