@@ -35,7 +35,7 @@ final class ApiJson {
             .as(HealthState.class, Enum::name)
             .as(ShareDivision.class, division -> division.oneAnswer() ? "one-of" : "weights")
             .as(Duration.class, Duration::toMillis)
-            .as(Plan.class, NameJson::plan)
+            .as(Plan.class, NameAnswers.SentPlan::of)
             .as(ApiJson.class, object -> object.json)
             .as(JsonObject.class, JsonObject::getMap)
             .as(JsonArray.class, JsonArray::getList)
@@ -51,7 +51,7 @@ final class ApiJson {
     private final JsonObject json = new JsonObject();
 
     ApiJson put(String field, @Nullable Object value) {
-        // Most values need no conversion, and a list of names has half a million of them.
+        // Most values need no conversion.
         json.put(
                 field,
                 switch (value) {

@@ -140,7 +140,7 @@ final class ApiOperations {
         answer("names", overview::names);
         answer(
                 "name",
-                name((round, view) -> NameJson.full(
+                name((round, view) -> ApiJson.of(NameAnswers.Full.of(
                         round,
                         view,
                         ports.replaced()
@@ -149,7 +149,7 @@ final class ApiOperations {
                                         .damage(view.spec().name())
                                         .isEmpty())
                                 .map(Map::values),
-                        ports.clock().instant())));
+                        ports.clock().instant()))));
         blocking("zone", request -> {
             String zone = parameter(request, "zone");
             ApiExchange.json(
@@ -167,14 +167,14 @@ final class ApiOperations {
         });
         answer(
                 "health",
-                view(request -> view -> HealthJson.of(
+                view(request -> view -> ApiJson.of(HealthAnswer.of(
                         view,
                         find(view, request),
                         ports.evidence().samples().get(),
-                        ports.clock().instant())));
+                        ports.clock().instant()))));
         answer("weights", request -> {
             NameView name = find(ports.round(), request);
-            JsonObject shown = NameJson.weights(name);
+            JsonObject shown = ApiJson.of(NameAnswers.Weights.of(name));
             ApiExchange.tagged(request, WeightRoutes.tag(name, shown), shown);
         });
         answer("explain", view(request -> view -> {

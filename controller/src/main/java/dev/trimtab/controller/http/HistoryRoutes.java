@@ -135,7 +135,7 @@ final class HistoryRoutes {
                                 && cdn.value().equals(event.facts().get("cdn"))
                                 && region.value().equals(event.facts().get("region")))
                         .map(event -> new Change<>(event.at(), event.facts().getOrDefault("state", "UNKNOWN"))),
-                NameJson.verdict(name, region, cdn)
+                name.verdict(region, cdn)
                         .map(verdict ->
                                 new Change<>(verdict.since(), verdict.state().name())),
                 from);

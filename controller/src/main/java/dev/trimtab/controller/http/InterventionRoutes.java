@@ -48,7 +48,6 @@ final class InterventionRoutes {
         private final Event.Type ended;
 
         Kind(Event.Type started, Event.Type extended, Event.Type ended) {
-
             this.started = started;
             this.extended = extended;
             this.ended = ended;

@@ -54,7 +54,7 @@ final class NameExplanation {
                 .put("name", view.spec().name())
                 .put("asOf", round.at())
                 .put("text", text)
-                .put("health", HealthJson.regions(view))
+                .put("health", HealthAnswer.Region.allOf(view))
                 .put("traffic", CdnTraffic.of(round, view))
                 .put("standings", standings)
                 .put("interventions", view.interventions())

@@ -135,7 +135,8 @@ final class OverviewRoutes {
                 request,
                 head,
                 list,
-                names.map(name -> NameJson.brief(name, survey.errorsBp).json()).iterator());
+                names.map(name -> ApiJson.of(NameAnswers.Brief.of(name, survey.errorsBp)))
+                        .iterator());
     }
 
     /** @param parameter a request without it gets the newest round, except in a large installation */
@@ -160,15 +161,15 @@ final class OverviewRoutes {
     private Survey survey(RoundView round, StoreState store, Instant now) {
         Impacts impacts = new Impacts(round);
         StatusSummary summary = StatusSummary.of(round, impacts, ports.lastingEvents(), store, access.troubles(), now);
-        Stream<ApiJson> vantages = StatusJson.vantages(round, ports.metrics().reportsRefused(), ports.vantageInfo());
-        JsonObject overview = StatusJson.overview(
+        var vantages = OverviewAnswer.Vantage.allOf(round, ports.metrics().reportsRefused(), ports.vantageInfo());
+        JsonObject overview = ApiJson.of(OverviewAnswer.of(
                         round,
                         impacts,
                         summary,
                         store,
                         ports.evidence().samples().get(),
                         vantages,
-                        now)
+                        now))
                 .put("cannotSteer", cannotSteer(round, now));
         Set<SteeredName> troubled = new HashSet<>();
         summary.problems().forEach(problem -> troubled.addAll(problem.affected().names()));
@@ -243,10 +244,8 @@ final class OverviewRoutes {
 
         private static boolean inState(NameView view, CdnId cdn, Verdict.State state) {
             return view.regions().stream()
-                    .anyMatch(region -> NameJson.verdict(view, region, cdn)
-                                    .map(Verdict::state)
-                                    .orElse(Verdict.State.UNKNOWN)
-                            == state);
+                    .anyMatch(region ->
+                            view.verdict(region, cdn).map(Verdict::state).orElse(Verdict.State.UNKNOWN) == state);
         }
     }
 }

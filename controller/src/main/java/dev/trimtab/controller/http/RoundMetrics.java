@@ -254,7 +254,7 @@ final class RoundMetrics {
     }
 
     private static Verdict.State state(NameView name, RegionId region, TargetSpec target) {
-        return NameJson.verdict(name, region, target.cdn()).map(Verdict::state).orElse(Verdict.State.UNKNOWN);
+        return name.verdict(region, target.cdn()).map(Verdict::state).orElse(Verdict.State.UNKNOWN);
     }
 
     private static void weights(NameView name, MetricsText.Series series) {

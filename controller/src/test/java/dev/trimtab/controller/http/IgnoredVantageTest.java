@@ -58,9 +58,9 @@ class IgnoredVantageTest {
     @Test
     void the_health_of_a_name_lists_it_next_to_the_votes() throws IOException {
         RoundView round = Rounds.withIgnoredVantage(Rounds.allHealthy(), "fra", MUTE);
-        JsonNode health = JSON.readTree(
-                HealthJson.of(round, round.names().values().iterator().next(), Map.of(), round.at())
-                        .encode());
+        JsonNode health = JSON.readTree(ApiJson.of(
+                        HealthAnswer.of(round, round.names().values().iterator().next(), Map.of(), round.at()))
+                .encode());
         try (InputStream contract = ApiServer.class.getResourceAsStream("openapi.json")) {
             assertThat(new Contract(JSON.readTree(contract)).faults("Health", health))
                     .isEmpty();

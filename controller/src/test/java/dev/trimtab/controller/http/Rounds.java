@@ -432,10 +432,9 @@ public final class Rounds {
         JsonArray names = new JsonArray();
         view.names()
                 .values()
-                .forEach(name -> names.add(
-                        NameJson.brief(name, ActiveProblems.errorsBp(view, NOW)).json()));
-        var vantages = StatusJson.vantages(view, new TreeMap<>(), ApiPorts.VantageInfo.UNKNOWN);
-        return StatusJson.overview(view, new Impacts(view), summary(view), STORE, Map.of(), vantages, NOW)
+                .forEach(name -> names.add(ApiJson.of(NameAnswers.Brief.of(name, ActiveProblems.errorsBp(view, NOW)))));
+        var vantages = OverviewAnswer.Vantage.allOf(view, new TreeMap<>(), ApiPorts.VantageInfo.UNKNOWN);
+        return ApiJson.of(OverviewAnswer.of(view, new Impacts(view), summary(view), STORE, Map.of(), vantages, NOW))
                 .put("names", names);
     }
 }

@@ -24,8 +24,8 @@ class TrafficShownTest {
     void health_and_explanation_show_the_real_shares_and_where_probes_are_wrong() throws IOException {
         RoundView round = Rounds.withSignals(Rounds.westIsOut(), VALUES, Reading.NO_DATA);
         NameView name = round.names().values().iterator().next();
-        JsonNode health =
-                JSON.readTree(HealthJson.of(round, name, Map.of(), round.at()).encode());
+        JsonNode health = JSON.readTree(
+                ApiJson.of(HealthAnswer.of(round, name, Map.of(), round.at())).encode());
         JsonNode explanation = JSON.readTree(NameExplanation.of(round, name, List.of(), List.of(), round.at())
                 .encode());
 

@@ -117,4 +117,9 @@ public record NameView(
         }
         return lost;
     }
+
+    /** Empty for a region or a CDN that the name does not have. */
+    public Optional<Verdict> verdict(RegionId region, CdnId cdn) {
+        return Optional.ofNullable(verdicts.get(region)).map(ofRegion -> ofRegion.get(cdn));
+    }
 }
