@@ -97,7 +97,7 @@ final class DrillSchema {
                     "latency",
                     TextFormats.duration("1ms", "10m"),
                     "",
-                    "of the probes of a target that takes the users"),
+                    "of the fastest probes of a target that takes users"),
             optional(
                     "originRps",
                     new Whole(1, 1_000_000_000),

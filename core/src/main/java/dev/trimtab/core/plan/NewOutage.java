@@ -116,7 +116,7 @@ public final class NewOutage {
                 .probed(to.region())
                 .filter(from -> notAllProbedSince(from) && !to.verdict().proof().covers(from.cdn()))
                 .findFirst()
-                .map(from -> from + " has just failed, and it may fail too; its next probes decide, by "
+                .map(from -> from + " has just failed, and " + to + " may fail too; probes decide by "
                         + allProbedAt(to.situation(), from.verdict()).truncatedTo(ChronoUnit.SECONDS)
                         + " at the latest");
     }
