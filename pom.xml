@@ -109,10 +109,10 @@
     <!-- JVM arguments of the tests: quick compilation, which halves their CPU time; no full collections while classes load; one round
          instead of 10 000 for the password of the key stores that Vert.x holds in memory;
          Hazelcast's reach into the JDK, Netty's native code. -->
-    <test.jvm>${test.pages} -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=256m -Xmx768m -Dkeystore.pkcs12.keyPbeIterationCount=1 --add-modules java.se --add-exports java.base/jdk.internal.ref=ALL-UNNAMED --add-opens java.base/java.lang=ALL-UNNAMED --add-opens java.base/sun.nio.ch=ALL-UNNAMED --add-opens java.management/sun.management=ALL-UNNAMED --add-opens jdk.management/com.sun.management.internal=ALL-UNNAMED --enable-native-access=ALL-UNNAMED</test.jvm>
+    <test.jvm>${test.hugePages} -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=256m -Xmx768m -Dkeystore.pkcs12.keyPbeIterationCount=1 --add-modules java.se --add-exports java.base/jdk.internal.ref=ALL-UNNAMED --add-opens java.base/java.lang=ALL-UNNAMED --add-opens java.base/sun.nio.ch=ALL-UNNAMED --add-opens java.management/sun.management=ALL-UNNAMED --add-opens jdk.management/com.sun.management.internal=ALL-UNNAMED --enable-native-access=ALL-UNNAMED</test.jvm>
     <!-- For modules whose tests compute for minutes: full compilation, with little inlining, which would cost more than it saves. -->
-    <test.jvm.computing>${test.pages} -XX:MaxInlineLevel=4 -XX:FreqInlineSize=60 -XX:InlineSmallCode=800 -XX:+UseSerialGC -Xmx1g</test.jvm.computing>
-    <test.pages/>
+    <test.jvm.computing>${test.hugePages} -XX:MaxInlineLevel=4 -XX:FreqInlineSize=60 -XX:InlineSmallCode=800 -XX:+UseSerialGC -Xmx1g</test.jvm.computing>
+    <test.hugePages/>
   </properties>
 
   <dependencyManagement>
@@ -429,7 +429,7 @@
     <profile>
       <id>linux</id>
       <activation><os><name>linux</name></os></activation>
-      <properties><test.pages>-XX:+UseTransparentHugePages -Xlog:pagesize=off</test.pages></properties>
+      <properties><test.hugePages>-XX:+UseTransparentHugePages -Xlog:pagesize=off</test.hugePages></properties>
     </profile>
   </profiles>
 </project>

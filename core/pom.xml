@@ -36,7 +36,7 @@
   <profiles>
     <!-- For `make test`, which runs these tests in a process of their own. -->
     <profile>
-      <id>quick</id>
+      <id>skip-core-tests</id>
       <properties><skipTests>true</skipTests></properties>
     </profile>
   </profiles>

@@ -15,20 +15,20 @@ class ArchitectureTest {
     private static final String CORE = "dev.trimtab.core";
     private static final String BAD = "dev.trimtab.arch.bad";
 
-    static final JavaClasses STANDING = new ClassFileImporter()
+    static final JavaClasses CORE_CLASSES = new ClassFileImporter()
             .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
             .importPackages(CORE);
     private static final JavaClasses BROKEN = new ClassFileImporter().importPackages(BAD);
 
     @Test
     void packages_of_core_import_only_earlier_ones() {
-        CoreRules.flow(CORE, CoreRules.FLOW).check(STANDING);
+        CoreRules.flow(CORE, CoreRules.FLOW).check(CORE_CLASSES);
     }
 
     @Test
     void every_package_of_the_flow_has_content() {
         assertThat(CoreRules.FLOW)
-                .allSatisfy(stage -> assertThat(STANDING.containPackage(CORE + "." + stage))
+                .allSatisfy(stage -> assertThat(CORE_CLASSES.containPackage(CORE + "." + stage))
                         .as(stage)
                         .isTrue());
     }
@@ -44,20 +44,20 @@ class ArchitectureTest {
 
     @Test
     void packages_of_core_have_no_cycle() {
-        CoreRules.noCycles(CORE).check(STANDING);
+        CoreRules.noCycles(CORE).check(CORE_CLASSES);
         assertThat(violations(CoreRules.noCycles(BAD))).isNotEmpty();
     }
 
     @Test
     void core_uses_only_the_jdk() {
-        CoreRules.jdkOnly(CORE).check(STANDING);
+        CoreRules.jdkOnly(CORE).check(CORE_CLASSES);
         assertThat(violations(CoreRules.jdkOnly(BAD)))
                 .anySatisfy(found -> assertThat(found).contains("org.slf4j"));
     }
 
     @Test
     void core_has_no_logging_and_no_output() {
-        CoreRules.unworldly(CORE).check(STANDING);
+        CoreRules.unworldly(CORE).check(CORE_CLASSES);
         assertThat(violations(CoreRules.unworldly(BAD)))
                 .anySatisfy(found -> assertThat(found).contains("java.util.logging"))
                 .anySatisfy(found -> assertThat(found).contains("java.net.http"));
@@ -65,7 +65,7 @@ class ArchitectureTest {
 
     @Test
     void core_uses_no_clock_no_random_numbers_and_no_environment() {
-        CoreRules.timeless(CORE).check(STANDING);
+        CoreRules.timeless(CORE).check(CORE_CLASSES);
         assertThat(violations(CoreRules.timeless(BAD)))
                 .extracting(ArchitectureTest::sin)
                 .contains(
@@ -84,14 +84,14 @@ class ArchitectureTest {
 
     @Test
     void classes_of_core_have_descriptive_names() {
-        CoreRules.tellingNames(CORE).check(STANDING);
+        CoreRules.tellingNames(CORE).check(CORE_CLASSES);
         assertThat(violations(CoreRules.tellingNames(BAD)))
                 .anySatisfy(found -> assertThat(found).contains("NameUtil"));
     }
 
     @Test
     void packages_of_core_are_null_marked() {
-        CoreRules.nullMarked(CORE).check(STANDING);
+        CoreRules.nullMarked(CORE).check(CORE_CLASSES);
         assertThat(violations(CoreRules.nullMarked(BAD)))
                 .isNotEmpty()
                 .allSatisfy(found -> assertThat(found).contains("Unmarked"));

@@ -11,7 +11,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Each attacker in the threat model has tests for the protection, and these tests exist. */
@@ -71,11 +70,10 @@ class ThreatModelTest {
     /** The names of all test classes in the project. */
     private static Set<String> tests() throws IOException {
         Set<String> names = new TreeSet<>();
-        try (Stream<Path> files = Files.walk(Tidy.project())) {
-            files.map(file -> Tidy.project().relativize(file).toString())
-                    .filter(file -> file.contains("src/test/java/") && file.endsWith(".java"))
-                    .forEach(file -> names.add(file.substring(file.lastIndexOf('/') + 1, file.length() - 5)));
-        }
+        Tidy.textFiles(Tidy.project()).stream()
+                .map(Path::toString)
+                .filter(file -> file.contains("src/test/java/") && file.endsWith(".java"))
+                .forEach(file -> names.add(file.substring(file.lastIndexOf('/') + 1, file.length() - 5)));
         return names;
     }
 }

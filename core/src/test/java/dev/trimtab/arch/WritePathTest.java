@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 class WritePathTest {
     private static final int TYPES_MAX = 30;
 
-    private static final JavaClasses CORE = ArchitectureTest.STANDING;
+    private static final JavaClasses CORE = ArchitectureTest.CORE_CLASSES;
 
     @Test
     void few_types_are_between_the_loop_and_a_write() {

@@ -180,7 +180,6 @@ class PgBouncerIT {
     }
 
     @Nested
-    @Tag("services")
     class Plans extends OpenStores.Plans {
         Plans() {
             super(where());
