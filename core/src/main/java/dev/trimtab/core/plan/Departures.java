@@ -536,15 +536,23 @@ final class Departures {
      * get errors do not wait after a move away from another CDN.
      */
     private boolean reliefDue(Target from) {
+        if (pausesAfterReturn(from)) {
+            return false;
+        }
         return situation.allTargets().stream()
                 .filter(other -> !from.failsPartly() || other.cdn().equals(from.cdn()))
                 .noneMatch(other ->
                         other.state() instanceof TargetState.Eased last && situation.justStepped(last.steppedAt()));
     }
 
+    /** Latency alone does not shorten the pause after a step of a return: the recovered CDN would get two steps at once. */
+    private boolean pausesAfterReturn(Target from) {
+        return from.returns().slowEdge() && situation.justReturned();
+    }
+
     private Optional<Departure> relief(Target from) {
         // Users on an origin need free room more than those of a slow edge.
-        if (from.sorryPage() || (from.returns().reducedForLatency() && situation.originStandsIn(region))) {
+        if (from.sorryPage() || (from.returns().slowEdge() && situation.originStandsIn(region))) {
             return Optional.empty();
         }
         Predicate<Target> better = to -> !(to.ending() && from.verdict().slowOnly())

@@ -2,6 +2,7 @@ package dev.trimtab.core.plan;
 
 import static dev.trimtab.core.plan.PlanBench.A;
 import static dev.trimtab.core.plan.PlanBench.AF;
+import static dev.trimtab.core.plan.PlanBench.B;
 import static dev.trimtab.core.plan.PlanBench.EU;
 import static dev.trimtab.core.plan.PlanBench.ORIGIN;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -113,6 +114,34 @@ class PartialMovesTest {
         bench.says(RegionId.DEFAULT, A, State.DEGRADED, 0, 2.5);
         bench.after(Duration.ofMinutes(30));
         assertThat(bench.share(A)).isEqualTo(3_500);
+    }
+
+    @Test
+    void users_of_a_slow_cdn_wait_for_the_pause_after_a_step_of_a_return() {
+        beginReturnToA();
+        bench.slow(RegionId.DEFAULT, B, 5);
+        bench.after(Duration.ofMinutes(3));
+        assertThat(bench.share(A)).isEqualTo(100);
+        bench.after(Duration.ofMinutes(2));
+        assertThat(bench.share(A)).isEqualTo(1_100);
+        assertThat(bench.moves).endsWith(Move.RETURN, Move.ESCAPE);
+    }
+
+    @Test
+    void users_who_get_errors_do_not_wait_for_that_pause() {
+        beginReturnToA();
+        bench.says(B, State.DEGRADED, 0.33);
+        bench.after(Duration.ofSeconds(10));
+        assertThat(bench.share(A)).isEqualTo(1_100);
+    }
+
+    private void beginReturnToA() {
+        bench.round();
+        bench.says(A, State.UNHEALTHY, 1);
+        bench.after(Duration.ofMinutes(1));
+        bench.says(A, State.HEALTHY, 0);
+        bench.after(Duration.ofMinutes(21));
+        assertThat(bench.share(A)).isEqualTo(100);
     }
 
     @Test

@@ -145,6 +145,12 @@ final class PlanBench {
         says(region, cdn, state, newest, newest, halfHour, latencyFactor);
     }
 
+    /** A verdict that is DEGRADED only because of latency. */
+    void slow(RegionId region, CdnId cdn, double latencyFactor) {
+        says(region, cdn, Verdict.State.HEALTHY, 0, latencyFactor);
+        verdicts.get(region).compute(cdn, (id, healthy) -> healthy.assumedSlow(latencyFactor, "slow"));
+    }
+
     /** A DEGRADED verdict whose errors have not just begun: few of them are in the last probes. */
     void keepsFailing(RegionId region, CdnId cdn, double fails) {
         ProbeCounts counts = new ProbeCounts(1_000, (int) (1_000 * fails));

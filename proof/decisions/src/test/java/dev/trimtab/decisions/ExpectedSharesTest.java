@@ -3537,6 +3537,19 @@ class ExpectedSharesTest {
                 """)).containsOnlyKeys("a", "b");
     }
 
+    @Test
+    void users_of_the_origin_return_before_those_of_a_slow_cdn() {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50 capacity=70%
+                origin o
+                1m fail a 100% *
+                2m fail a 0% *
+                24m slow b 500% *
+                end 30m
+                """)).isEqualTo(Map.of("a", 1_100, "b", 7_000, "o", 1_900));
+    }
+
     private static Map<String, Integer> lastSharesAt(String provider, String text) {
         return Judge.run(CaseText.read("region default 100%\n" + text)).shares().stream()
                 .filter(answer ->
