@@ -536,32 +536,46 @@ final class Departures {
      * get errors do not wait after a move away from another CDN.
      */
     private boolean reliefDue(Target from) {
-        if (pausesAfterReturn(from)) {
-            return false;
-        }
+
         return situation.allTargets().stream()
                 .filter(other -> !from.failsPartly() || other.cdn().equals(from.cdn()))
                 .noneMatch(other ->
                         other.state() instanceof TargetState.Eased last && situation.justStepped(last.steppedAt()));
     }
 
-    /** Latency alone does not shorten the pause after a step of a return: the recovered CDN would get two steps at once. */
-    private boolean pausesAfterReturn(Target from) {
-        return from.returns().slowEdge() && situation.justReturned();
+    /**
+     * Why users of an edge that is only slow stay for now. Those on an origin need free room more. And right after a step of a
+     * return, the recovered CDN would get two steps at once.
+     */
+    private Optional<String> latencyWaits(Target from) {
+        if (!from.returns().slowEdge()) {
+            return Optional.empty();
+        }
+        if (situation.originStandsIn(region)) {
+            return Optional.of("it is only slow, and the users on the origin move first");
+        }
+        return situation
+                .returnPauseEnds()
+                .map(end -> "it is only slow, and the pause after a step of a return lasts until "
+                        + end.truncatedTo(ChronoUnit.SECONDS));
     }
 
     private Optional<Departure> relief(Target from) {
-        // Users on an origin need free room more than those of a slow edge.
-        if (from.sorryPage() || (from.returns().slowEdge() && situation.originStandsIn(region))) {
+        if (from.sorryPage()) {
             return Optional.empty();
         }
         Predicate<Target> better = to -> !(to.ending() && from.verdict().slowOnly())
                 && (TargetComparison.gains(from.verdict(), to.verdict())
                         || TargetComparison.likelyGain(from.verdict(), to.verdict()));
-        Predicate<Target> takes =
-                better.and(to -> SignalGate.holdsMove(from, to).isEmpty());
+        Optional<String> waits = latencyWaits(from);
+        Predicate<Target> takes = better.and(
+                to -> waits.isEmpty() && SignalGate.holdsMove(from, to).isEmpty());
         Optional<Departure> forFault = gains(from) || joins(from)
-                ? reduce(from, reducedBp(from), takes, () -> heldBySignal(from, better))
+                ? reduce(
+                                from,
+                                reducedBp(from),
+                                takes,
+                                () -> heldBySignal(from, better).or(() -> waits))
                         .or(() -> toOtherStandby(from, takes))
                 : Optional.empty();
         Optional<Departure> forContract = from.ending()

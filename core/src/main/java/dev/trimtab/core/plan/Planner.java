@@ -380,8 +380,10 @@ public final class Planner {
     private CapacityLimits forRelief(Plan base, List<Allocation.Users> leaving, Refused refused) {
         CapacityLimits room = Departures.withStepsInHoldDown(situation, limits)
                 .reserving(towardsGoal.stuck(base).limits(), base);
+        List<Allocation.Users> moving =
+                leaving.stream().filter(users -> !users.to().isEmpty()).toList();
         // A rule may keep users of an ending CDN from their final shares.
-        return refused.equals(Refused.NOTHING) ? towardsGoal.cappedAtFinalShares(room, leaving) : room;
+        return refused.equals(Refused.NOTHING) ? towardsGoal.cappedAtFinalShares(room, moving) : room;
     }
 
     /**

@@ -4,6 +4,7 @@ import dev.trimtab.core.health.Evidence;
 import dev.trimtab.core.health.Verdict;
 import dev.trimtab.core.intervention.Intervention;
 import dev.trimtab.core.name.Network;
+import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.name.Shares;
 import dev.trimtab.core.spec.FailbackSpec;
 import java.time.Duration;
@@ -55,9 +56,21 @@ final class ReturnConditions {
      * steps. With the defaults these are 12 writes an hour, which is what returns may use.
      */
     private boolean stepDue() {
-        return !situation.usersStillMoving()
-                && !situation.anyState(state ->
-                        state instanceof TargetState.Returning last && situation.justStepped(last.steppedAt()));
+        return !situation.usersStillMoving() && situation.allTargets().stream().noneMatch(this::pausesAfter);
+    }
+
+    /** A partial move is a step only in its own region. The returns of other regions have no part in that write. */
+    private boolean pausesAfter(Target other) {
+        return other.state() instanceof TargetState.Returning last
+                && situation.justStepped(last.steppedAt())
+                && (other.region().equals(target.region()) || !partialMoveAt(other.region(), last.steppedAt()));
+    }
+
+    private boolean partialMoveAt(RegionId region, Instant at) {
+        return situation
+                .targets(region)
+                .anyMatch(from -> from.state() instanceof TargetState.Eased eased
+                        && eased.steppedAt().equals(at));
     }
 
     /** Whether users left the target, and it may get more of them now. */

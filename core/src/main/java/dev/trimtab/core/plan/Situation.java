@@ -482,8 +482,12 @@ public record Situation(
 
     /** Whether the last change was a step of a return, and the pause after it lasts. */
     boolean justReturned() {
+        return returnPauseEnds().isPresent();
+    }
+
+    Optional<Instant> returnPauseEnds() {
         return changed.filter(last -> last.move() == Move.RETURN && justStepped(last.at()))
-                .isPresent();
+                .map(last -> last.at().plus(failback().stepEvery()));
     }
 
     /** Whether any remembered state matches, in any region. */

@@ -118,10 +118,13 @@ class PartialMovesTest {
 
     @Test
     void users_of_a_slow_cdn_wait_for_the_pause_after_a_step_of_a_return() {
-        beginReturnToA();
+        beginReturnToA(bench);
         bench.slow(RegionId.DEFAULT, B, 5);
         bench.after(Duration.ofMinutes(3));
         assertThat(bench.share(A)).isEqualTo(100);
+        assertThat(bench.reasons)
+                .contains(
+                        "b gives up no users: it is only slow, and the pause after a step of a return lasts until 2026-11-25T10:26:10Z");
         bench.after(Duration.ofMinutes(2));
         assertThat(bench.share(A)).isEqualTo(1_100);
         assertThat(bench.moves).endsWith(Move.RETURN, Move.ESCAPE);
@@ -129,13 +132,23 @@ class PartialMovesTest {
 
     @Test
     void users_who_get_errors_do_not_wait_for_that_pause() {
-        beginReturnToA();
+        beginReturnToA(bench);
         bench.says(B, State.DEGRADED, 0.33);
         bench.after(Duration.ofSeconds(10));
         assertThat(bench.share(A)).isEqualTo(1_100);
     }
 
-    private void beginReturnToA() {
+    @Test
+    void partial_moves_in_one_region_do_not_stop_the_return_in_another() {
+        PlanBench two = new PlanBench(Map.of(RegionId.DEFAULT, 5_000, PlanBench.EU, 5_000));
+        beginReturnToA(two);
+        two.slow(PlanBench.EU, B, 5);
+        two.after(Duration.ofMinutes(11));
+        assertThat(two.share(PlanBench.EU, A)).isEqualTo(3_300);
+        assertThat(two.share(RegionId.DEFAULT, A)).isEqualTo(2_100);
+    }
+
+    private static void beginReturnToA(PlanBench bench) {
         bench.round();
         bench.says(A, State.UNHEALTHY, 1);
         bench.after(Duration.ofMinutes(1));
