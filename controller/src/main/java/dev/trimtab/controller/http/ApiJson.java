@@ -51,7 +51,7 @@ final class ApiJson {
     private final JsonObject json = new JsonObject();
 
     ApiJson put(String field, @Nullable Object value) {
-        // Most values need no conversion.
+        // Each conversion writes and parses the value, which adds up in long lists.
         json.put(
                 field,
                 switch (value) {

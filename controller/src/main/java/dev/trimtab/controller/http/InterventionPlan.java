@@ -1,6 +1,8 @@
 package dev.trimtab.controller.http;
 
-import dev.trimtab.core.health.Verdict;
+import dev.trimtab.controller.http.PlanAnswer.Change;
+import dev.trimtab.controller.http.PlanAnswer.SentDestination;
+import dev.trimtab.controller.http.PlanAnswer.Warning;
 import dev.trimtab.core.intervention.Intervention;
 import dev.trimtab.core.intervention.Interventions;
 import dev.trimtab.core.name.Sha256;
@@ -20,14 +22,12 @@ import dev.trimtab.core.status.RoundView;
 import dev.trimtab.operations.whatif.Destination;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /**
  * The effects of an intervention or of its end.
@@ -173,43 +173,42 @@ record InterventionPlan(
     }
 
     JsonObject json() {
-        JsonArray names = new JsonArray();
-        JsonArray warnings = new JsonArray();
+        List<Change> names = new ArrayList<>();
+        List<Warning> warnings = new ArrayList<>();
         List<Destination> destinations = new ArrayList<>();
         decisions.forEach((name, decision) -> {
             NameView view = round.names().get(name);
             if (view != null) {
                 after(view, decision).ifPresent(plan -> destinations.addAll(Destination.of(view, plan)));
-                names.add(change(view, decision));
+                names.add(Change.of(view, decision));
                 warn(view, decision, warnings);
             }
         });
         if (round.lease().isEmpty()) {
-            warnings.add(warning(
+            warnings.add(new Warning(
                     "waiting-for-leader",
                     "*",
                     "this controller does not lead; the intervention takes" + " effect once the leader has read it"));
         }
         if (decisions.isEmpty()) {
-            warnings.add(warning("no-effect", "*", "this affects no configured name"));
+            warnings.add(new Warning("no-effect", "*", "this affects no configured name"));
         }
-        destinations.stream().filter(Destination::worse).forEach(to -> warnings.add(failing(to, round.at())));
+        destinations.stream().filter(Destination::worse).forEach(to -> warnings.add(Warning.failing(to, round.at())));
         boolean allowed = !intervention.changesShares()
                 || decisions.values().stream()
                         .noneMatch(decision -> decision.refusal().isPresent());
-        JsonObject plan = new JsonObject()
-                .put("allowed", allowed)
-                .put("planDigest", digest())
-                .put("names", names)
-                .put("destinations", json(destinations, round.at()))
-                .put("warnings", warnings);
-        if (intervention instanceof Intervention.Freeze && !intervention.claim().ended()) {
-            JsonArray held = new JsonArray();
-            heldBack.forEach((name, decision) ->
-                    held.add(change(Objects.requireNonNull(round.names().get(name)), decision)));
-            plan.put("heldBack", held);
-        }
-        return plan;
+        List<Change> held = new ArrayList<>();
+        heldBack.forEach((name, decision) ->
+                held.add(Change.of(Objects.requireNonNull(round.names().get(name)), decision)));
+        boolean freezes = intervention instanceof Intervention.Freeze
+                && !intervention.claim().ended();
+        return ApiJson.of(new PlanAnswer(
+                allowed,
+                digest(),
+                names,
+                SentDestination.allOf(destinations, round.at()),
+                warnings,
+                freezes ? Optional.of(held) : Optional.empty()));
     }
 
     /** The shares that users get then: the published ones, if nothing is written. */
@@ -224,66 +223,24 @@ record InterventionPlan(
         };
     }
 
-    /** The warning about users who are sent to a failing target. Commands ask for a confirmation when there is one. */
-    static JsonObject failing(Destination to, Instant now) {
-        return warning("failing-target", to.name().value(), to.sentence(now));
-    }
-
-    /** Where users are after an operator's change. */
-    static JsonArray json(List<Destination> destinations, Instant now) {
-        return ApiJson.list(destinations.stream().map(to -> json(to, now)).toList());
-    }
-
-    private static ApiJson json(Destination to, Instant now) {
-        return new ApiJson()
-                .put("name", to.name())
-                .put("region", to.region())
-                .put("target", to.target())
-                .put("beforeBp", to.beforeBp())
-                .put("shareBp", to.shareBp())
-                .put("state", to.verdict().map(Verdict::state))
-                .put("since", to.verdict().map(Verdict::since))
-                .put("health", to.health(now))
-                .put("fails", to.fails())
-                .put("ttlSeconds", to.ttl().toSeconds())
-                .put("sentence", to.sentence(now));
-    }
-
-    /** From the published shares to those that a decision wants. */
-    static JsonObject change(NameView view, Decision decision) {
-        Stream<ApiJson> regions = view.regions().stream()
-                .map(region -> new ApiJson()
-                        .put("region", region)
-                        .put("from", view.publication().map(done -> done.plan().in(region)))
-                        .put("to", decision.wanted().map(wanted -> wanted.in(region))));
-        return new ApiJson()
-                .put("name", view.spec().name())
-                .put("regions", regions)
-                .put("move", decision.move())
-                .put("ruling", decision.ruling())
-                .put("disposition", decision.disposition())
-                .put("because", decision.because())
-                .put("planDigest", decision.wanted().map(Plan::digest))
-                .json();
-    }
-
     /**
      * Adds warnings about known gaps of CDNs that would get more traffic, and about reasons why the plan would not be
      * written.
      */
-    private void warn(NameView view, Decision decision, JsonArray warnings) {
+    private void warn(NameView view, Decision decision, List<Warning> warnings) {
         SteeredName name = view.spec().name();
         if (view.spec().automation() == Automation.OBSERVE) {
             String follows = decision.move() == Move.OPERATOR
                     ? "automation is observe, but this is written because it is an operator's move"
                     : "automation is observe, so nothing is written";
-            warnings.add(warning("mode-observe", name.value(), follows));
+            warnings.add(new Warning("mode-observe", name.value(), follows));
         }
         if (intervention instanceof Intervention.Drain drain && !drain.claim().ended()) {
-            kept(drain, view, decision).ifPresent(keeps -> warnings.add(warning("keeps-share", name.value(), keeps)));
+            kept(drain, view, decision)
+                    .ifPresent(keeps -> warnings.add(new Warning("keeps-share", name.value(), keeps)));
         }
         if (!view.spec().steered()) {
-            warnings.add(warning("not-steered", name.value(), view.spec().notSteeredBecause()));
+            warnings.add(new Warning("not-steered", name.value(), view.spec().notSteeredBecause()));
         }
         decision.wanted()
                 .ifPresent(wanted -> view.spec().targets().stream()
@@ -296,8 +253,8 @@ record InterventionPlan(
                         .forEach(target -> round.spec()
                                 .cdn(target.cdn())
                                 .knownGaps()
-                                .forEach(gap ->
-                                        warnings.add(warning("known-gap", name.value(), target.cdn() + ": " + gap)))));
+                                .forEach(gap -> warnings.add(
+                                        new Warning("known-gap", name.value(), target.cdn() + ": " + gap)))));
     }
 
     /**
@@ -313,10 +270,6 @@ record InterventionPlan(
                                 + Shares.percent(wanted.in(region).of(drain.cdn())) + " in region " + region + ": "
                                 + String.join("; ", wanted.reasons().getOrDefault(region, List.of())))
                         .reduce((one, other) -> one + ". " + other));
-    }
-
-    static JsonObject warning(String code, String name, String text) {
-        return new JsonObject().put("code", code).put("name", name).put("text", text);
     }
 
     /** A digest over the plans of all affected names. */

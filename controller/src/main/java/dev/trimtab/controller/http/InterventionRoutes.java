@@ -1,5 +1,7 @@
 package dev.trimtab.controller.http;
 
+import dev.trimtab.controller.http.PlanAnswer.SentDestination;
+import dev.trimtab.controller.http.PlanAnswer.Warning;
 import dev.trimtab.core.event.Event;
 import dev.trimtab.core.intervention.Intervention;
 import dev.trimtab.core.intervention.Interventions;
@@ -190,10 +192,10 @@ final class InterventionRoutes {
                 .flatMap(records -> Destination.of(view, records).stream())
                 .distinct()
                 .toList();
-        plan.put("destinations", InterventionPlan.json(destinations, now));
+        plan.put("destinations", ApiJson.list(SentDestination.allOf(destinations, now)));
         destinations.stream()
                 .filter(Destination::worse)
-                .forEach(to -> plan.getJsonArray("warnings").add(InterventionPlan.failing(to, now)));
+                .forEach(to -> plan.getJsonArray("warnings").add(ApiJson.of(Warning.failing(to, now))));
     }
 
     /** @throws ApiProblem when the records cannot be put back */
@@ -288,10 +290,10 @@ final class InterventionRoutes {
             int further = ports.round().names().size() - names.size();
             if (freeze.name().isEmpty() && further > 0) {
                 plan.getJsonArray("warnings")
-                        .add(InterventionPlan.warning(
+                        .add(ApiJson.of(new Warning(
                                 "not-compared",
                                 "*",
-                                "the present records of " + further + " more names were not read"));
+                                "the present records of " + further + " more names were not read")));
             }
         }
         return plan;

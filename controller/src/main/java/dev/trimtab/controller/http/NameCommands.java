@@ -1,5 +1,8 @@
 package dev.trimtab.controller.http;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
+import dev.trimtab.controller.http.PlanAnswer.SentDestination;
+import dev.trimtab.controller.http.PlanAnswer.Warning;
 import dev.trimtab.core.name.SteeredName;
 import dev.trimtab.core.name.TargetId;
 import dev.trimtab.core.plan.Plan;
@@ -126,20 +129,23 @@ final class NameCommands {
     }
 
     private JsonObject adoption(SteeredName name, String state, Plan plan, List<RecordAdoption.Foreign> foreign) {
-        JsonObject shown = new ApiJson()
-                .put("name", name)
-                .put("state", state)
-                .put("foreign", foreign)
-                .json();
         NameView view = ports.round().names().get(name);
         List<Destination> destinations = view == null ? List.of() : Destination.of(view, plan);
-        JsonArray warnings = new JsonArray();
         Instant now = ports.clock().instant();
         // Users do not get this plan yet, so all of these users arrive there.
-        destinations.stream().filter(Destination::fails).forEach(to -> warnings.add(InterventionPlan.failing(to, now)));
-        return shown.put("destinations", InterventionPlan.json(destinations, now))
-                .put("warnings", warnings);
+        List<Warning> warnings = destinations.stream()
+                .filter(Destination::fails)
+                .map(to -> Warning.failing(to, now))
+                .toList();
+        return ApiJson.of(new Adoption(name, state, foreign, SentDestination.allOf(destinations, now), warnings));
     }
+
+    record Adoption(
+            @JsonProperty("name") SteeredName name,
+            @JsonProperty("state") String state,
+            @JsonProperty("foreign") List<RecordAdoption.Foreign> foreign,
+            @JsonProperty("destinations") List<SentDestination> destinations,
+            @JsonProperty("warnings") List<Warning> warnings) {}
 
     /** A confirmed request to retire a name. */
     private record Retired(SteeredName name, List<String> records) {

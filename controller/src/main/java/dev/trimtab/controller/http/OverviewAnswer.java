@@ -24,11 +24,13 @@ import dev.trimtab.operations.status.ActiveProblem;
 import dev.trimtab.operations.status.ActiveProblems;
 import dev.trimtab.operations.status.BlockedFailover;
 import dev.trimtab.operations.status.Impacts;
+import dev.trimtab.operations.status.SteeringObstacles;
 import dev.trimtab.operations.status.UnreadyTarget;
 import dev.trimtab.operations.status.UnrehearsedProviders;
 import dev.trimtab.store.StoreState;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
@@ -55,7 +57,8 @@ record OverviewAnswer(
         @JsonProperty("providers") List<Provider> providers,
         @JsonProperty("orphans") List<SteeredName> orphans,
         @JsonProperty("namesInAll") int namesInAll,
-        @JsonProperty("cdns") Collection<CdnId> cdns) {
+        @JsonProperty("cdns") Collection<CdnId> cdns,
+        @JsonProperty("cannotSteer") List<String> cannotSteer) {
 
     /** @param samples samples of certificates and pages by target */
     static OverviewAnswer of(
@@ -65,6 +68,7 @@ record OverviewAnswer(
             StoreState store,
             Map<TargetId, List<TargetSample>> samples,
             List<Vantage> vantages,
+            boolean configurationAccepted,
             Instant now) {
         return new OverviewAnswer(
                 view.at(),
@@ -88,7 +92,21 @@ record OverviewAnswer(
                         .toList(),
                 view.orphans(),
                 view.names().size(),
-                view.spec().cdns().keySet());
+                view.spec().cdns().keySet(),
+                cannotSteer(view, configurationAccepted, now));
+    }
+
+    /** The reasons why nothing can be steered, for {@code trimtab status --check}. */
+    private static List<String> cannotSteer(RoundView view, boolean configurationAccepted, Instant now) {
+        List<String> sentences = new ArrayList<>();
+        if (!configurationAccepted) {
+            sentences.add("The newest configuration was rejected; the previous one stays in force.");
+        }
+        if (ActiveProblems.stopped(view, now)) {
+            sentences.add("The control loop does not run; its last round was at " + view.at() + ".");
+        }
+        sentences.addAll(SteeringObstacles.of(view));
+        return sentences;
     }
 
     static RegionId regionOf(RoundView view, RoundView.VantageView vantage) {

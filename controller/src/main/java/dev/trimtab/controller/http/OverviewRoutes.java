@@ -9,12 +9,10 @@ import dev.trimtab.core.status.RoundView;
 import dev.trimtab.operations.status.ActiveProblems;
 import dev.trimtab.operations.status.Impacts;
 import dev.trimtab.operations.status.LargeInstallation;
-import dev.trimtab.operations.status.SteeringObstacles;
 import dev.trimtab.store.StoreState;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;
-import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.RoutingContext;
 import java.time.Duration;
@@ -163,14 +161,14 @@ final class OverviewRoutes {
         StatusSummary summary = StatusSummary.of(round, impacts, ports.lastingEvents(), store, access.troubles(), now);
         var vantages = OverviewAnswer.Vantage.allOf(round, ports.metrics().reportsRefused(), ports.vantageInfo());
         JsonObject overview = ApiJson.of(OverviewAnswer.of(
-                        round,
-                        impacts,
-                        summary,
-                        store,
-                        ports.evidence().samples().get(),
-                        vantages,
-                        now))
-                .put("cannotSteer", cannotSteer(round, now));
+                round,
+                impacts,
+                summary,
+                store,
+                ports.evidence().samples().get(),
+                vantages,
+                ports.metrics().configurationAccepted(),
+                now));
         Set<SteeredName> troubled = new HashSet<>();
         summary.problems().forEach(problem -> troubled.addAll(problem.affected().names()));
         Map<SteeredName, Integer> errorsBp = ActiveProblems.errorsBp(round, impacts, now);
@@ -192,19 +190,6 @@ final class OverviewRoutes {
                                 .configuredShares(region.getKey())
                                 .filter(configured -> !configured.equals(region.getValue()))
                                 .isPresent());
-    }
-
-    /** The reasons why nothing can be steered, for {@code trimtab status --check}. */
-    private JsonArray cannotSteer(RoundView view, Instant now) {
-        JsonArray sentences = new JsonArray();
-        if (!ports.metrics().configurationAccepted()) {
-            sentences.add("The newest configuration was rejected; the previous one stays in force.");
-        }
-        if (ActiveProblems.stopped(view, now)) {
-            sentences.add("The control loop does not run; its last round was at " + view.at() + ".");
-        }
-        SteeringObstacles.of(view).forEach(sentences::add);
-        return sentences;
     }
 
     /**

@@ -116,10 +116,10 @@ final class WeightRoutes {
                 .put("warnings", new JsonArray())
                 .put(
                         "change",
-                        InterventionPlan.change(
+                        ApiJson.of(PlanAnswer.Change.of(
                                 name,
                                 DryRun.reconfigured(
-                                        name, next, ports.round(), ports.clock().instant())));
+                                        name, next, ports.round(), ports.clock().instant()))));
         return new Prepared(revision, !edit.text().equals(current.text()), shown);
     }
 

@@ -1,8 +1,14 @@
 package dev.trimtab.controller.http;
 
+import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_ABSENT;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.status.NameView;
 import dev.trimtab.core.status.RoundView;
+import dev.trimtab.operations.drill.Drill;
 import dev.trimtab.operations.status.ActiveProblems;
 import dev.trimtab.operations.whatif.FailureForecast;
 import io.vertx.core.Future;
@@ -10,9 +16,11 @@ import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.RoutingContext;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -79,30 +87,42 @@ final class WhatIfRoutes {
     }
 
     private static JsonObject json(RoundView round, List<FailureForecast> all, String sentence) {
-        return new ApiJson()
-                .put("asOf", round.at())
-                .put("sentence", sentence)
-                .put("items", all.stream().map(WhatIfRoutes::json))
-                .json();
+        return ApiJson.of(
+                new Answer(round.at(), sentence, all.stream().map(Item::of).toList()));
     }
 
-    private static ApiJson json(FailureForecast forecast) {
-        return new ApiJson()
-                .put("cdn", forecast.cdn())
-                .put("namesInAll", forecast.names())
-                .put("sentence", forecast.sentence())
-                .put(
-                        "destinations",
-                        forecast.destinations().entrySet().stream()
-                                .map(to -> new ApiJson().put("cdn", to.getKey()).put("shareBp", to.getValue())))
-                .putIfPresent("seconds", forecast.time().map(Duration::toSeconds))
-                .put("obstacles", forecast.obstacles())
-                .putIfPresent(
-                        "lastDrill",
-                        forecast.lastDrill()
-                                .map(run -> new ApiJson()
-                                        .put("id", run.id())
-                                        .put("kind", run.drill().kind())
-                                        .put("at", run.requestedAt())));
+    record Answer(
+            @JsonProperty("asOf") Instant asOf,
+            @JsonProperty("sentence") String sentence,
+            @JsonProperty("items") List<Item> items) {}
+
+    record Item(
+            @JsonUnwrapped FailureForecast forecast,
+            @JsonProperty("destinations") List<Share> destinations,
+
+            @JsonProperty("seconds") @JsonInclude(NON_ABSENT)
+            Optional<Long> seconds,
+
+            @JsonProperty("lastDrill") @JsonInclude(NON_ABSENT)
+            Optional<LastDrill> lastDrill) {
+        static Item of(FailureForecast forecast) {
+            return new Item(
+                    forecast,
+                    forecast.destinations().entrySet().stream()
+                            .map(to -> new Share(to.getKey(), to.getValue()))
+                            .toList(),
+                    forecast.time().map(Duration::toSeconds),
+                    forecast.lastDrill()
+                            .map(run -> new LastDrill(run.id(), run.drill().kind(), run.requestedAt())));
+        }
     }
+
+    record Share(
+            @JsonProperty("cdn") CdnId cdn,
+            @JsonProperty("shareBp") int shareBp) {}
+
+    record LastDrill(
+            @JsonProperty("id") String id,
+            @JsonProperty("kind") Drill.Kind kind,
+            @JsonProperty("at") Instant at) {}
 }

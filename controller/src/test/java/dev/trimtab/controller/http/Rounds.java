@@ -434,7 +434,8 @@ public final class Rounds {
                 .values()
                 .forEach(name -> names.add(ApiJson.of(NameAnswers.Brief.of(name, ActiveProblems.errorsBp(view, NOW)))));
         var vantages = OverviewAnswer.Vantage.allOf(view, new TreeMap<>(), ApiPorts.VantageInfo.UNKNOWN);
-        return ApiJson.of(OverviewAnswer.of(view, new Impacts(view), summary(view), STORE, Map.of(), vantages, NOW))
+        return ApiJson.of(
+                        OverviewAnswer.of(view, new Impacts(view), summary(view), STORE, Map.of(), vantages, true, NOW))
                 .put("names", names);
     }
 }

@@ -306,10 +306,7 @@ final class FailedCdn {
     }
 
     private Verdict.State state(NameView name, RegionId region) {
-        return Optional.ofNullable(name.verdicts().get(region))
-                .map(byCdn -> byCdn.get(cdn))
-                .map(Verdict::state)
-                .orElse(Verdict.State.UNKNOWN);
+        return name.verdict(region, cdn).map(Verdict::state).orElse(Verdict.State.UNKNOWN);
     }
 
     private boolean usable(NameView name, RegionId region) {

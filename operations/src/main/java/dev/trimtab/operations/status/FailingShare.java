@@ -33,8 +33,7 @@ public record FailingShare(
     /** When the fault was noticed; empty for a target that fails in part and counts as healthy all the time. */
     Optional<Instant> noticed() {
         return Optional.of(since)
-                .filter(at -> Optional.ofNullable(name.verdicts().get(region))
-                        .flatMap(verdicts -> Optional.ofNullable(verdicts.get(cdn)))
+                .filter(at -> name.verdict(region, cdn)
                         .filter(verdict -> verdict.state() == Verdict.State.HEALTHY
                                 && verdict.since().equals(at))
                         .isEmpty());
@@ -42,8 +41,7 @@ public record FailingShare(
 
     /** Since when this controller has seen the fault, which may have begun before it started. */
     Instant seenSince() {
-        return Optional.ofNullable(name.verdicts().get(region))
-                .map(verdicts -> verdicts.get(cdn))
+        return name.verdict(region, cdn)
                 .filter(verdict -> name.targetStates().since(verdict).equals(since))
                 .map(Verdict::since)
                 .orElse(since);

@@ -154,8 +154,7 @@ final class MovedUsers {
 
     /** The verdict of a CDN that is not healthy. */
     static Optional<Verdict> failing(NameView name, TargetStates.Key cdnInRegion) {
-        return Optional.ofNullable(name.verdicts().get(cdnInRegion.region()))
-                .map(byCdn -> byCdn.get(cdnInRegion.cdn()))
+        return name.verdict(cdnInRegion.region(), cdnInRegion.cdn())
                 .filter(verdict -> verdict.state() != Verdict.State.HEALTHY);
     }
 

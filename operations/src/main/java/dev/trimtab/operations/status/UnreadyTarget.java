@@ -126,8 +126,7 @@ public record UnreadyTarget(
 
     /** Failures count only without users, because users are moved away from a target that fails. */
     private static Optional<Key> verdict(Impacts impacts, NameView name, RegionId region, CdnId cdn) {
-        return Optional.ofNullable(name.verdicts().get(region))
-                .map(byCdn -> byCdn.get(cdn))
+        return name.verdict(region, cdn)
                 .filter(verdict -> verdict.state() == Verdict.State.UNHEALTHY
                         || verdict.state() == Verdict.State.UNKNOWN
                         || refused(verdict))

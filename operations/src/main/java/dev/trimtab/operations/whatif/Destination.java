@@ -1,5 +1,6 @@
 package dev.trimtab.operations.whatif;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.trimtab.core.health.HealthState;
 import dev.trimtab.core.health.Verdict;
 import dev.trimtab.core.name.CdnId;
@@ -30,11 +31,11 @@ import java.util.Optional;
  * @param ttl resolvers keep the answer for this time
  */
 public record Destination(
-        SteeredName name,
-        RegionId region,
-        String target,
-        int beforeBp,
-        int shareBp,
+        @JsonProperty("name") SteeredName name,
+        @JsonProperty("region") RegionId region,
+        @JsonProperty("target") String target,
+        @JsonProperty("beforeBp") int beforeBp,
+        @JsonProperty("shareBp") int shareBp,
         Optional<Verdict> verdict,
         Duration ttl) {
     private static final DateTimeFormatter TODAY = DateTimeFormatter.ofPattern("HH:mm 'UTC'", Locale.ROOT);
@@ -99,11 +100,27 @@ public record Destination(
                 cdn.value(),
                 name.publication().map(plan -> plan.plan().in(region).of(cdn)).orElse(0),
                 shareBp,
-                Optional.ofNullable(name.verdicts().get(judged)).flatMap(byCdn -> Optional.ofNullable(byCdn.get(cdn))),
+                name.verdict(judged, cdn),
                 ttl);
     }
 
+    @JsonProperty("state")
+    public Optional<Verdict.State> state() {
+        return verdict.map(Verdict::state);
+    }
+
+    @JsonProperty("since")
+    public Optional<Instant> since() {
+        return verdict.map(Verdict::since);
+    }
+
+    @JsonProperty("ttlSeconds")
+    public long ttlSeconds() {
+        return ttl.toSeconds();
+    }
+
     /** Whether users get errors there. */
+    @JsonProperty("fails")
     public boolean fails() {
         return verdict.filter(now -> now.state().fails()).isPresent();
     }

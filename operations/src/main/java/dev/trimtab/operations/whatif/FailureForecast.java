@@ -1,5 +1,6 @@
 package dev.trimtab.operations.whatif;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.trimtab.core.control.RecentMoves;
 import dev.trimtab.core.control.Reconciler;
 import dev.trimtab.core.control.StepInput;
@@ -62,11 +63,11 @@ import java.util.stream.Collectors;
  * @param lastDrill the last drill of this CDN that passed, or its last real failover
  */
 public record FailureForecast(
-        CdnId cdn,
-        int names,
+        @JsonProperty("cdn") CdnId cdn,
+        @JsonProperty("namesInAll") int names,
         SortedMap<CdnId, Integer> destinations,
         Optional<Duration> time,
-        List<String> obstacles,
+        @JsonProperty("obstacles") List<String> obstacles,
         Optional<DrillRun> lastDrill) {
     /** Rounds that are decided for a name whose users do not all leave with the first write. */
     private static final int ROUNDS_MAX = 3;
@@ -93,6 +94,7 @@ public record FailureForecast(
     }
 
     /** The forecast in one or two sentences. */
+    @JsonProperty("sentence")
     public String sentence() {
         String users = "users of " + Counts.of(names, "name");
         if (time.isEmpty()) {
@@ -305,9 +307,8 @@ public record FailureForecast(
         }
 
         private void explain(NameView name, RegionId region, Optional<Blocker> unwritable) {
-            Optional<Verdict> unnoticed = Optional.ofNullable(name.verdicts().get(region))
-                    .map(verdicts -> verdicts.get(cdn))
-                    .filter(verdict -> verdict.state() == Verdict.State.UNKNOWN);
+            Optional<Verdict> unnoticed =
+                    name.verdict(region, cdn).filter(verdict -> verdict.state() == Verdict.State.UNKNOWN);
             if (unnoticed.isPresent()) {
                 note(
                         name,

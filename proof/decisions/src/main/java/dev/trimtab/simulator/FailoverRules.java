@@ -130,8 +130,7 @@ final class FailoverRules {
                 .filter(cdn -> hasRoom(spec, name, cdn))
                 .filter(cdn -> inForce.drainOf(id, region, cdn).isEmpty())
                 .filter(cdn -> rested(controller, name, region, cdn))
-                .filter(cdn -> Optional.ofNullable(name.verdicts().get(region))
-                        .map(verdicts -> verdicts.get(cdn))
+                .filter(cdn -> name.verdict(region, cdn)
                         .filter(verdict -> verdict.state() == Verdict.State.HEALTHY)
                         .filter(verdict ->
                                 verdict.proof().covers(failing.target().cdn()))
