@@ -172,10 +172,13 @@ soak-reports: build ## let 30 vantages report on 1 000 targets each second for M
 	@$(MVN) -q -pl proof/bench -am package -DskipTests
 	@$(LOAD) dev.trimtab.bench.load.SoakMain $(MINUTES)
 
+# Error Prone is large. With the JVM's defaults, optimising its code would keep one of two cores busy.
+ANALYSIS_JVM = -XX:+UseParallelGC -Xms1g -XX:MaxInlineLevel=4 -XX:FreqInlineSize=60 -XX:InlineSmallCode=800
+
 check: ## check formatting, compile and run static analysis, without tests
 	@# Remove Maven's lists of sources, so that everything is compiled again: `make test` compiles without analysis.
 	@rm -f */target/maven-status/maven-compiler-plugin/*/*/inputFiles.lst proof/*/target/maven-status/maven-compiler-plugin/*/*/inputFiles.lst
-	@$(MVN) verify -DskipTests
+	@export MAVEN_OPTS="$(ANALYSIS_JVM) $${MAVEN_OPTS:-}"; $(MVN) verify -DskipTests -T 2
 	@touch $(STAMP)
 
 format: ## format all Java sources

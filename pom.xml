@@ -425,7 +425,7 @@
       <id>quick</id>
       <properties><test.jvm.computing>${test.jvm}</test.jvm.computing></properties>
     </profile>
-    <!-- Huge pages save the tests about a tenth of their CPU time. Where they are disabled, the JVM must not print a warning. -->
+    <!-- Huge pages save page faults while the heaps of the tests grow. Where they are disabled, the JVM must not print a warning. -->
     <profile>
       <id>linux</id>
       <activation><os><name>linux</name></os></activation>

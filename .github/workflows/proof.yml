@@ -10,7 +10,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        part: [quick, slow, decisions, random, mutants, services, packages, steering, operators, leaders, kubernetes, console]
+        part: [quick, slow, decisions, random, mutants, services, packages, steering, networks, operators, drills, leaders, restarts, kubernetes, console]
     runs-on: ubuntu-24.04
     # Debian, as root: there the servers that the tests need are installed.
     # Privileged: some tests mount a folder or make a network of their own. Kubernetes needs the cgroups of the machine, and a /tmp

@@ -33,6 +33,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -278,6 +279,7 @@ class GateTest {
     }
 
     @Test
+    @Tag("slow")
     void the_gate_is_not_closed_while_a_pin_sends_users_to_an_origin_that_probes_cannot_reach() {
         World world = closedToProbes();
         pinToOrigin(world);
@@ -410,6 +412,7 @@ class GateTest {
     }
 
     @Test
+    @Tag("slow")
     void a_leader_change_does_not_end_a_hold_down_while_the_origin_has_all_users() {
         for (Capabilities.Weights weights : List.of(Capabilities.Weights.EXACT, Capabilities.Weights.ONE_OF)) {
             World world = new World(new Capabilities(

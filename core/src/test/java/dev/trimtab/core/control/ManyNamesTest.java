@@ -87,6 +87,7 @@ class ManyNamesTest extends ManyNames {
     }
 
     @Test
+    @Tag("slow")
     void a_configured_rule_with_a_duration_delays_writes() {
         own.add(new SafetyRuleSpec(
                 "see-well",

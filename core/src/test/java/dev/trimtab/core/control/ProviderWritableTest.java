@@ -22,6 +22,7 @@ import dev.trimtab.fake.FakeDnsProvider.Condition;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -77,6 +78,7 @@ class ProviderWritableTest {
     }
 
     @Test
+    @Tag("slow")
     void a_failover_waits_until_test_writes_succeed_again() {
         lose();
         int writes = world.writes();
@@ -102,6 +104,7 @@ class ProviderWritableTest {
     }
 
     @Test
+    @Tag("slow")
     void a_failed_write_is_retried_at_most_every_thirty_seconds() {
         world.run(Duration.ofMinutes(1));
         world.provider.condition(Condition.READ_ONLY);

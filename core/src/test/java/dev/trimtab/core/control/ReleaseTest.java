@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Nothing is written for released names, not even for a drain or a failover. */
@@ -136,6 +137,7 @@ class ReleaseTest {
     }
 
     @Test
+    @Tag("slow")
     void while_hold_records_cannot_be_read_users_leave_a_failing_cdn_and_returns_wait() {
         World world = new World().run(Duration.ofSeconds(20));
         world.provider.textsUnreadable(true);

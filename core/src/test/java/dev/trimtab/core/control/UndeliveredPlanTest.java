@@ -41,6 +41,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A plan that the provider has refused is tried again while its reason lasts. */
@@ -902,6 +903,7 @@ class UndeliveredPlanTest {
     }
 
     @Test
+    @Tag("slow")
     void after_a_restart_users_stay_on_a_removed_cdn_when_all_others_have_died() {
         withThirdEdge();
         world.provider.condition(Condition.READ_ONLY);

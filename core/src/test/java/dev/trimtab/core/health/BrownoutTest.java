@@ -145,6 +145,7 @@ class BrownoutTest {
     }
 
     @Test
+    @Tag("slow")
     void a_brownout_of_three_percent_is_found_with_enough_probes() {
         Seeds.forAll(20, random -> {
             Scene scene = new Scene(random, Duration.ofSeconds(10), Scene.networks(6), THREE);
@@ -175,6 +176,7 @@ class BrownoutTest {
     }
 
     @Test
+    @Tag("slow")
     void three_days_with_one_error_in_a_hundred_change_no_verdict() {
         assertThat(daysOfNoise(3, 0.01, 1)).isZero();
     }

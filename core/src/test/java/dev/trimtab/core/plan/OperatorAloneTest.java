@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** An operator's change in one region neither triggers nor blocks automatic changes in other regions. */
@@ -158,6 +159,7 @@ class OperatorAloneTest {
     }
 
     @Test
+    @Tag("slow")
     void a_return_says_that_it_waits_while_a_pin_in_another_region_uses_all_of_a_shared_capacity() {
         bench.cdn(Specs.edge(B).maxShareBp(4_000));
         failAndRecoverBesideAPin();

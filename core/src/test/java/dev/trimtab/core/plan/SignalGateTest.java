@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Signals hold returns and rebalancing, and never a failover. */
@@ -178,6 +179,7 @@ class SignalGateTest {
     }
 
     @Test
+    @Tag("slow")
     void reported_errors_hold_the_end_of_a_contract_only_until_its_last_day() {
         PlanBench bench = new PlanBench();
         bench.round();

@@ -41,6 +41,7 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What holds for every decision, whatever the health, states, capacities, rules, drains and pins are. */
@@ -120,6 +121,7 @@ class DecisionProperties {
     }
 
     @Test
+    @Tag("slow")
     void no_share_rises_above_the_limit_of_a_rule() {
         Seeds.forAll(500, random -> {
             Situation before = situation(random, true);
@@ -185,6 +187,7 @@ class DecisionProperties {
     }
 
     @Test
+    @Tag("slow")
     void a_name_that_is_quickly_found_settled_has_nothing_to_move() {
         AtomicInteger found = new AtomicInteger();
         Seeds.forAll(600, random -> {

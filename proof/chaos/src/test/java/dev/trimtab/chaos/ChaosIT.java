@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs a few rounds like {@code make chaos}. The documentation contains the results of long runs. */
 @Timeout(value = 12, unit = TimeUnit.MINUTES)
-@Tag("leaders")
+@Tag("restarts")
 class ChaosIT {
     private static final Path HOME = Path.of("..", "..").toAbsolutePath().normalize();
 

@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Aborts drills and kills their leader in every phase: two controllers, PostgreSQL and PowerDNS. It prints how long each
  * effect lasts after that; {@code DrillInterruptionTest} asserts the limit in virtual time.
  */
-@Tag("leaders")
+@Tag("drills")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class DrillIT {
     /** Long enough for three requests to the follower while the leader is suspended. */

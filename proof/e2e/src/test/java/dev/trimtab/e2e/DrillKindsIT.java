@@ -24,7 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Every kind of drill passes, and fails with a limit that it cannot meet: one controller, two agents and a resolver. */
-@Tag("leaders")
+@Tag("drills")
 class DrillKindsIT {
     private static final String NAME = "\"name\":\"" + SmallFleet.NAME + "\",";
 

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
  * process after the other. Every query is answered, and every intervention stays in force. {@code script/earlier-version} builds the
  * other version; {@code -Dtrimtab.earlier=COMMIT} selects another one.
  */
-@Tag("leaders")
+@Tag("restarts")
 class EarlierVersionIT {
     private static final List<Integer> BOTH = List.of(0, 1);
 

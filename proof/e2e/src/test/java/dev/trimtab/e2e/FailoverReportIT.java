@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A real controller records a real failover, and continues the run after it was killed. */
-@Tag("operators")
+@Tag("drills")
 class FailoverReportIT {
     @TempDir
     Path folder;

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A lost packet is no dead CDN: on lossy links, users stay at working CDNs and still leave a dead one in time. */
-@Tag("steering")
+@Tag("networks")
 class PacketLossIT {
     private static final int LOSS_PERCENT = 5;
 

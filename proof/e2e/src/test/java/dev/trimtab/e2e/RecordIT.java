@@ -39,7 +39,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Records an outage of a real installation twice and replays both recordings. One recorder is killed. */
-@Tag("operators")
+@Tag("drills")
 class RecordIT {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final List<String> VANTAGES = List.of("ams", "fra", "iad");

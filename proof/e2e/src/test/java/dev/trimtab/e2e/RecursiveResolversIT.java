@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Queries the embedded DNS server through common resolvers while their cached records and delegations expire. */
-@Tag("steering")
+@Tag("networks")
 class RecursiveResolversIT {
     private static final String SERVER = "198.51.100.53";
 

@@ -26,7 +26,7 @@ import org.yaml.snakeyaml.Yaml;
  * Replaces, removes and kills three controllers behind one service, as Kubernetes would with the chart's values. Clients do not retry
  * their queries.
  */
-@Tag("leaders")
+@Tag("restarts")
 class RollingRestartIT {
     /** How long a busy Kubernetes needs to remove a terminating pod from the endpoints on every node. */
     private static final int REMOVED_AFTER_S = 3;

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The embedded DNS server listens on all addresses of its host. */
-@Tag("steering")
+@Tag("networks")
 class ServerAddressesIT {
     private static final String CONFIGURATION = """
             apiVersion: trimtab.dev/v1

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An edge of an observed name fails. The trial report shows what automation would have done. A read-only key is sufficient. */
-@Tag("operators")
+@Tag("drills")
 class TrialIT {
     private static final String NAME = "www.pdns.example.";
 

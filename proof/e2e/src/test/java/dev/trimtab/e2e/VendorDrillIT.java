@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Runs a live drill at a fake of a DNS vendor's service. {@code -Dtrimtab.vendor=route53} selects the vendor; {@link Vendor} lists
  * all of them.
  */
-@Tag("operators")
+@Tag("drills")
 class VendorDrillIT {
     private static final String VENDOR = System.getProperty("trimtab.vendor", "ns1");
 
