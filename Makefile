@@ -168,7 +168,7 @@ bench-dns: build ## measure CPU time per DNS answer, compared with Knot, gdnsd a
 	@$(MVN) -q -pl proof/bench -am package -DskipTests
 	@$(LOAD) dev.trimtab.bench.dns.DnsMain
 
-soak-reports: build ## let 30 vantages report on 1 000 targets each second for MINUTES; last line is JSON
+soak-reports: build ## let 30 agents report on 1 000 targets each second for MINUTES; last line is JSON
 	@$(MVN) -q -pl proof/bench -am package -DskipTests
 	@$(LOAD) dev.trimtab.bench.load.SoakMain $(MINUTES)
 

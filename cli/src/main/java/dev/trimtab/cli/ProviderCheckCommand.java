@@ -1,5 +1,9 @@
 package dev.trimtab.cli;
 
+import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_ABSENT;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -22,6 +26,7 @@ import dev.trimtab.provider.adapter.AdapterDefinition;
 import dev.trimtab.provider.check.PreflightFinding;
 import dev.trimtab.provider.check.PreflightFinding.Grade;
 import dev.trimtab.provider.check.RehearsalReport;
+import dev.trimtab.sim.render.JsonOutput;
 import io.vertx.core.Vertx;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -37,6 +42,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -258,15 +264,48 @@ final class ProviderCheckCommand extends OfflineCommand {
 
     private static ArrayNode json(Map<ProviderSpec, List<PreflightFinding>> found) {
         ArrayNode providers = JsonNodeFactory.instance.arrayNode();
-        found.forEach((provider, advice) -> {
-            ArrayNode checks = node(providers, provider).putArray("checks");
-            advice.forEach(one -> checks.addObject()
-                    .put("check", one.check().name().toLowerCase(Locale.ROOT).replace('_', '-'))
-                    .put("name", one.name().map(SteeredName::withoutDot).orElse(null))
-                    .put("grade", one.grade().name().toLowerCase(Locale.ROOT))
-                    .put("found", one.found())
-                    .put("mend", one.mend().isEmpty() ? null : one.mend()));
-        });
+        found.forEach((provider, advice) -> node(providers, provider)
+                .set("checks", Check.json(advice.stream().map(Check::of))));
         return providers;
+    }
+
+    /** One check in the JSON output. Only the steps of a rehearsal have a duration. */
+    record Check(
+            @JsonProperty("check") Enum<?> check,
+            @JsonProperty("name") Optional<String> name,
+            @JsonProperty("grade") Grade grade,
+            @JsonProperty("found") String found,
+            @JsonProperty("mend") Optional<String> mend,
+
+            @JsonProperty("seconds") @JsonInclude(NON_ABSENT)
+            Optional<Double> seconds) {
+
+        static Check of(PreflightFinding finding) {
+            return new Check(
+                    finding.check(),
+                    finding.name().map(SteeredName::withoutDot),
+                    finding.grade(),
+                    finding.found(),
+                    ifAny(finding.mend()),
+                    Optional.empty());
+        }
+
+        static Check of(SteeredName scratch, RehearsalReport.Step step) {
+            return new Check(
+                    step.action(),
+                    Optional.of(scratch.withoutDot()),
+                    step.grade(),
+                    step.found(),
+                    ifAny(step.mend()),
+                    Optional.of(step.took().toMillis() / 1000.0));
+        }
+
+        private static Optional<String> ifAny(String text) {
+            return text.isEmpty() ? Optional.empty() : Optional.of(text);
+        }
+
+        static ArrayNode json(Stream<Check> checks) {
+            return new JsonOutput().mapper().valueToTree(checks.toList());
+        }
     }
 }

@@ -2,6 +2,7 @@ package dev.trimtab.cli;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.trimtab.cli.ProviderCheckCommand.Check;
 import dev.trimtab.cli.preflight.Preflight;
 import dev.trimtab.core.name.SteeredName;
 import dev.trimtab.core.port.DnsProvider;
@@ -94,15 +95,7 @@ final class RehearsalRun {
 
     static void json(ObjectNode node, RehearsalReport report) {
         node.put("scratch", report.scratch().withoutDot()).put("passed", report.passed());
-        ArrayNode checks = node.putArray("checks");
-        report.steps()
-                .forEach(step -> checks.addObject()
-                        .put("check", step.action().name().toLowerCase(Locale.ROOT))
-                        .put("name", report.scratch().withoutDot())
-                        .put("grade", step.grade().name().toLowerCase(Locale.ROOT))
-                        .put("found", step.found())
-                        .put("mend", step.mend().isEmpty() ? null : step.mend())
-                        .put("seconds", step.took().toMillis() / 1000.0));
+        node.set("checks", Check.json(report.steps().stream().map(step -> Check.of(report.scratch(), step))));
         ArrayNode left = node.putArray("left");
         report.left().forEach(left::add);
     }

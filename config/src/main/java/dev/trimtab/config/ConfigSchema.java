@@ -67,7 +67,7 @@ final class ConfigSchema {
                     "replicas",
                     new Whole(1, Assignments.TEAM_MAX),
                     "all of them",
-                    "how many live vantages of one region and network probe a target; a vantage that stops reporting"
+                    "how many live agents of one region and network probe a target; an agent that stops reporting"
                             + " is replaced within three seconds, or 30 with more than 20 000 names"));
 
     static final Section FAILBACK = Section.of(

@@ -168,7 +168,7 @@ final class DrillReader {
                         .with("fault", fault(section))
                         .read();
             case "canary-record" ->
-                section.as(DrillTemplate.MoveTestRecord.class).read();
+                section.as(DrillTemplate.MoveCanaryRecord.class).read();
             default -> moveUsers(section);
         };
     }
@@ -224,7 +224,7 @@ final class DrillReader {
         List<String> unmeasured = switch (action) {
             case DrillTemplate.MoveUsers users ->
                 at.get("drain").isPresent() ? List.of("detect") : List.of("detect", "propagated95");
-            case DrillTemplate.MoveTestRecord test -> List.of("detect", "decide", "propagated95", "restore");
+            case DrillTemplate.MoveCanaryRecord test -> List.of("detect", "decide", "propagated95", "restore");
             default -> List.of("propagated95");
         };
         unmeasured.forEach(key -> section.get(key)

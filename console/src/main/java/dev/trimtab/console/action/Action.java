@@ -29,7 +29,7 @@ public enum Action {
     EXTEND("Extend", "It was extended."),
     APPROVE("Approve", "The plan is approved."),
     WEIGHTS("Change weights", "The weights were changed."),
-    PROBE("Probe now", "The vantages probe now."),
+    PROBE("Probe now", "The agents probe now."),
     DRILL("Start drill", "The drill was accepted."),
     ABORT_DRILL("Abort", "The drill was aborted."),
     PAUSE_DRILL("Pause", "The drill is paused."),

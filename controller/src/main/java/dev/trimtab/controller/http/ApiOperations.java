@@ -188,7 +188,7 @@ final class ApiOperations {
         }));
         answer("evidence", request -> {
             List<EvidenceStore.Shown> shown = ports.evidence().byName().apply(steered(request));
-            ApiExchange.json(request, 200, EvidenceJson.list(shown, ListPage.of(request), cdn(request)));
+            ApiExchange.json(request, 200, EvidenceAnswers.list(shown, ListPage.of(request), cdn(request)));
         });
         blocking(
                 "decisions",

@@ -108,7 +108,7 @@ final class DrillRequest extends RequestBody {
                         text("person"),
                         time(body(), "within").orElse(Duration.ofMinutes(DrillTemplate.AwaitCheckIn.WITHIN_MINUTES)));
             case SHADOW -> injectFault();
-            case CANARY_RECORD -> new DrillTemplate.MoveTestRecord();
+            case CANARY_RECORD -> new DrillTemplate.MoveCanaryRecord();
             case STANDBY_WARM, LIVE_DRAIN, FULL_FAILOVER, ORIGIN_ONLY -> moveUsers(kind);
             case REAL_FAILOVER ->
                 throw new IllegalStateException("a real failover is not a kind that can be requested");

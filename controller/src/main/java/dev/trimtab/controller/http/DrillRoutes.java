@@ -107,13 +107,7 @@ final class DrillRoutes {
         DrillPreflight preflight = preflight(run);
         DrillRun shown = preflight.objections().isEmpty() ? shown(run) : run;
         // A simulation changes nothing, so its preview is the drill itself.
-        return shown.ended()
-                ? ApiJson.withAllNames(shown)
-                : new ApiJson()
-                        .put("objections", preflight.objections())
-                        .put("before", preflight.before())
-                        .put("during", preflight.during())
-                        .json();
+        return shown.ended() ? ApiJson.withAllNames(shown) : ApiJson.of(preflight);
     }
 
     /** Starts a drill, or shows the run that an earlier request with the same key has started. */

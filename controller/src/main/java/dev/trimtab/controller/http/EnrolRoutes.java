@@ -1,5 +1,6 @@
 package dev.trimtab.controller.http;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.trimtab.controller.enrol.Enrolling;
 import dev.trimtab.controller.enrol.Enrolling.OwnGateway;
 import dev.trimtab.controller.enrol.EnrolmentTokens;
@@ -205,14 +206,14 @@ final class EnrolRoutes {
                     "certificate " + issued.serial() + " until " + issued.until() + ", reports signed with "
                             + signingKey);
             store(invitation.vantage(), now, invitation.actor(), signingKey);
-            return new JsonObject()
-                    .put("vantage", invitation.vantage())
-                    .put("gateways", invitation.gateways())
-                    .put("certificate", issued.certificate())
-                    .put("authorities", issued.authorities())
-                    .put("controllerKey", issued.controllerKey())
-                    .put("at", now.toString())
-                    .put("note", entries.whetherReportsCount(new VantageId(invitation.vantage()), signingKey));
+            return ApiJson.of(new Enrolled(
+                    invitation.vantage(),
+                    invitation.gateways(),
+                    issued.certificate(),
+                    issued.authorities(),
+                    issued.controllerKey(),
+                    now,
+                    entries.whetherReportsCount(new VantageId(invitation.vantage()), signingKey)));
         } catch (ApiProblem failed) {
             invitations.restore(secret, invitation);
             throw failed;
@@ -273,4 +274,14 @@ final class EnrolRoutes {
         StoreResponses.run(
                 () -> ports.audit().append(new AuditEntry(id, at, actor, action, "vantage " + vantage, sentence)));
     }
+
+    /** @param at lets the agent compare the clocks */
+    record Enrolled(
+            @JsonProperty("vantage") String vantage,
+            @JsonProperty("gateways") String gateways,
+            @JsonProperty("certificate") String certificate,
+            @JsonProperty("authorities") String authorities,
+            @JsonProperty("controllerKey") String controllerKey,
+            @JsonProperty("at") Instant at,
+            @JsonProperty("note") String note) {}
 }

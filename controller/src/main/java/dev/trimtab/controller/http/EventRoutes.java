@@ -1,9 +1,12 @@
 package dev.trimtab.controller.http;
 
+import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_ABSENT;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.trimtab.controller.journal.EventJournal;
 import dev.trimtab.core.event.Event;
 import dev.trimtab.core.name.SteeredName;
-import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.RoutingContext;
 import java.time.Duration;
@@ -13,6 +16,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The event list and the event stream, which use the same ids. */
@@ -72,31 +76,44 @@ final class EventRoutes {
 
     /** Every type of event. */
     static JsonObject types() {
-        JsonArray items = new JsonArray();
-        for (Event.Type type : Event.Type.values()) {
-            items.add(new JsonObject()
-                    .put("type", type.word())
-                    .put("severity", type.severity().word())
-                    .put("meaning", type.meaning()));
+        return new ApiJson()
+                .put(
+                        "items",
+                        Stream.of(Event.Type.values())
+                                .map(type -> new Described(type, type.severity().word(), type.meaning())))
+                .json();
+    }
+
+    record Described(
+            @JsonProperty("type") Event.Type type,
+            @JsonProperty("severity") String severity,
+            @JsonProperty("meaning") String meaning) {}
+
+    record Page(
+            @JsonProperty("items") List<EventJournal.Entry> items,
+            @JsonProperty("next") EventJournal.Cursor next,
+            @JsonProperty("resync") @JsonInclude(NON_ABSENT) Optional<Resync> resync) {}
+
+    record Resync(
+            @JsonProperty("reason") String reason,
+            @JsonProperty("oldestId") EventJournal.Cursor oldestId,
+            @JsonProperty("newestId") EventJournal.Cursor newestId) {
+        static Resync of(EventJournal.Page.Gone gone) {
+            return new Resync(
+                    "the events after this cursor are no longer available: read /v1/overview, then continue after newestId",
+                    gone.oldest(),
+                    gone.newest());
         }
-        return new JsonObject().put("items", items);
     }
 
     private static JsonObject json(EventJournal.Page page) {
-        return switch (page) {
-            case EventJournal.Page.Entries entries -> {
-                JsonArray items = new JsonArray();
-                entries.entries().forEach(entry -> items.add(ApiJson.of(entry)));
-                yield new JsonObject()
-                        .put("items", items)
-                        .put("next", entries.next().toString());
-            }
-            case EventJournal.Page.Gone gone ->
-                new JsonObject()
-                        .put("items", new JsonArray())
-                        .put("next", gone.newest().toString())
-                        .put("resync", resync(gone));
-        };
+        return ApiJson.of(
+                switch (page) {
+                    case EventJournal.Page.Entries entries ->
+                        new Page(entries.entries(), entries.next(), Optional.empty());
+                    case EventJournal.Page.Gone gone ->
+                        new Page(List.of(), gone.newest(), Optional.of(Resync.of(gone)));
+                });
     }
 
     private void count() {
@@ -116,16 +133,6 @@ final class EventRoutes {
         count();
         new EventStream(request.vertx(), request.response(), journal, filter, after.orElseGet(journal::newest))
                 .start(() -> access.sessionEnded(identity), streams::decrementAndGet);
-    }
-
-    static JsonObject resync(EventJournal.Page.Gone gone) {
-        return new JsonObject()
-                .put(
-                        "reason",
-                        "the events after this cursor are no longer available: read /v1/overview, then"
-                                + " continue after newestId")
-                .put("oldestId", gone.oldest().toString())
-                .put("newestId", gone.newest().toString());
     }
 
     private static Optional<EventJournal.Cursor> cursor(@Nullable String text) {

@@ -86,7 +86,10 @@ final class EventStream {
         while (!closed && !response.writeQueueFull()) {
             switch (journal.after(cursor, BATCH, filter)) {
                 case EventJournal.Page.Gone gone -> {
-                    write("resync", gone.newest(), EventRoutes.resync(gone).encode());
+                    write(
+                            "resync",
+                            gone.newest(),
+                            ApiJson.of(EventRoutes.Resync.of(gone)).encode());
                     cursor = gone.newest();
                 }
                 case EventJournal.Page.Entries entries -> {

@@ -1,5 +1,6 @@
 package dev.trimtab.controller.http;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.trimtab.controller.journal.EventJournal;
 import dev.trimtab.core.event.Event;
 import dev.trimtab.core.name.CdnId;
@@ -63,7 +64,7 @@ final class HistoryRoutes {
                                 .map(EventJournal.Entry::event)
                                 .toList());
         List<List<? extends Change<?>>> all = new ArrayList<>();
-        List<ApiJson> regions = new ArrayList<>();
+        List<Region> regions = new ArrayList<>();
         for (RegionId region : name.regions()) {
             List<Change<Shares>> shares = series(
                     events.stream()
@@ -74,34 +75,43 @@ final class HistoryRoutes {
                             .map(plan -> new Change<>(plan.at(), plan.plan().in(region))),
                     from);
             all.add(shares);
-            List<Change<ApiJson>> health = new ArrayList<>();
+            List<HealthSince> health = new ArrayList<>();
             for (TargetSpec target : name.spec().targets()) {
                 List<Change<String>> states = states(events, name, region, target.cdn(), from);
                 all.add(states);
-                states.forEach(one -> health.add(new Change<>(
-                        one.at,
-                        new ApiJson().put("cdn", target.cdn()).put("at", one.at).put("state", one.value))));
+                states.forEach(one -> health.add(new HealthSince(target.cdn(), one.at, one.value)));
             }
-            regions.add(new ApiJson()
-                    .put("region", region)
-                    .put(
-                            "shares",
-                            shares.stream()
-                                    .map(one -> new ApiJson().put("at", one.at).put("shares", one.value)))
-                    .put(
-                            "health",
-                            health.stream()
-                                    .sorted(Comparator.comparing(Change::at))
-                                    .map(Change::value)));
+            health.sort(Comparator.comparing(HealthSince::at));
+            regions.add(new Region(
+                    region,
+                    shares.stream()
+                            .map(one -> new SharesSince(one.at, one.value))
+                            .toList(),
+                    health));
         }
-        return new ApiJson()
-                .put("name", name.spec().name())
-                .put("from", from)
-                .put("until", until)
-                .put("sentence", sentence(stored, all, from, until))
-                .put("regions", regions)
-                .json();
+        return ApiJson.of(new History(name.spec().name(), from, until, sentence(stored, all, from, until), regions));
     }
+
+    record History(
+            @JsonProperty("name") SteeredName name,
+            @JsonProperty("from") Instant from,
+            @JsonProperty("until") Instant until,
+            @JsonProperty("sentence") String sentence,
+            @JsonProperty("regions") List<Region> regions) {}
+
+    record Region(
+            @JsonProperty("region") RegionId region,
+            @JsonProperty("shares") List<SharesSince> shares,
+            @JsonProperty("health") List<HealthSince> health) {}
+
+    record SharesSince(
+            @JsonProperty("at") Instant at,
+            @JsonProperty("shares") Shares shares) {}
+
+    record HealthSince(
+            @JsonProperty("cdn") CdnId cdn,
+            @JsonProperty("at") Instant at,
+            @JsonProperty("state") String state) {}
 
     private static String sentence(
             StoreReads.Result<?> stored, List<List<? extends Change<?>>> series, Instant from, Instant now) {

@@ -6,6 +6,7 @@ import dev.trimtab.core.event.Event;
 import dev.trimtab.core.intervention.Intervention;
 import dev.trimtab.core.intervention.Interventions;
 import dev.trimtab.core.name.SteeredName;
+import dev.trimtab.core.port.Leadership;
 import dev.trimtab.core.status.NameView;
 import dev.trimtab.core.status.RoundView;
 import dev.trimtab.operations.audit.AuditEntry;
@@ -81,7 +82,7 @@ final class InterventionRoutes {
                 ports.interventions().all().stream()
                         .filter(one -> Kind.of(one) == kind)
                         .filter(one -> filter.state
-                                .filter(state -> !state.equalsIgnoreCase(InterventionJson.state(one, now, lease)))
+                                .filter(state -> !state.equalsIgnoreCase(state(one, now, lease)))
                                 .isEmpty())
                         .filter(filter::matches)
                         .toList(),
@@ -113,9 +114,17 @@ final class InterventionRoutes {
     }
 
     private JsonObject shown(Intervention one) {
-        return InterventionJson.of(
-                        one, ports.clock().instant(), ports.view().get().flatMap(RoundView::lease))
+        return withState(one, ports.clock().instant(), ports.view().get().flatMap(RoundView::lease))
                 .put("durable", JsonOutput.word(ports.interventions().durability(one.id())));
+    }
+
+    private static JsonObject withState(Intervention intervention, Instant now, Optional<Leadership.Lease> lease) {
+        return ApiJson.of(intervention).put("state", state(intervention, now, lease));
+    }
+
+    /** An active one waits while this controller does not lead. */
+    private static String state(Intervention intervention, Instant now, Optional<Leadership.Lease> lease) {
+        return !intervention.activeAt(now) ? "ended" : lease.isPresent() ? "active" : "waiting-for-leader";
     }
 
     /** @param shown the intervention as {@link #one} and the answers to changes have it */
@@ -221,7 +230,7 @@ final class InterventionRoutes {
         }
         record(kind.started, parsed.intervention(), "started", actor);
         ports.wake().run();
-        return InterventionJson.of(
+        return withState(
                         parsed.intervention(),
                         ports.clock().instant(),
                         parsed.plan.round().lease())

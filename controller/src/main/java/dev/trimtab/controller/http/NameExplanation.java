@@ -1,7 +1,14 @@
 package dev.trimtab.controller.http;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.trimtab.controller.cluster.EvidenceStore;
+import dev.trimtab.core.intervention.Intervention;
+import dev.trimtab.core.name.CdnId;
+import dev.trimtab.core.name.RegionId;
+import dev.trimtab.core.name.SteeredName;
 import dev.trimtab.core.observe.Outcome;
+import dev.trimtab.core.plan.TargetState;
+import dev.trimtab.core.safety.Decision;
 import dev.trimtab.core.status.NameView;
 import dev.trimtab.core.status.RoundView;
 import dev.trimtab.core.sync.SyncStatus;
@@ -18,14 +25,28 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** Explains a name's DNS answers: first the decision, then its steps from votes to verification. */
-final class NameExplanation {
+record NameExplanation(
+        @JsonProperty("name") SteeredName name,
+        @JsonProperty("asOf") Instant asOf,
+        @JsonProperty("text") List<String> text,
+        @JsonProperty("health") List<HealthAnswer.Region> health,
+        @JsonProperty("traffic") List<CdnTraffic> traffic,
+        @JsonProperty("standings") List<StateOfTarget> targetStates,
+        @JsonProperty("interventions") List<Intervention> interventions,
+        @JsonProperty("decision") Decision decision,
+        @JsonProperty("lastMove") Optional<Decision> lastMove,
+        @JsonProperty("deliveries") Collection<SyncStatus> syncStatuses,
+        @JsonProperty("convergence") Optional<Convergence> convergence,
+        @JsonProperty("evidence") List<EvidenceStore.Shown> evidence) {
     /** Limit of failed probes that are described in sentences, the newest first. */
     private static final int EVIDENCE_SENTENCES_MAX = 5;
 
-    private NameExplanation() {}
+    record StateOfTarget(
+            @JsonProperty("region") RegionId region,
+            @JsonProperty("cdn") CdnId cdn,
+            @JsonProperty("standing") TargetState state) {}
 
     /**
      * @param evidence the evidence about the name, the newest first
@@ -37,37 +58,29 @@ final class NameExplanation {
             List<EvidenceStore.Shown> evidence,
             Collection<ReplacedRecords> replaced,
             Instant now) {
-        Stream<ApiJson> standings = view.regions().stream()
+        List<StateOfTarget> states = view.regions().stream()
                 .flatMap(region -> view.spec().targets().stream()
-                        .map(target -> new ApiJson()
-                                .put("region", region)
-                                .put("cdn", target.cdn())
-                                .put(
-                                        "standing",
-                                        view.targetStates()
-                                                .of(region, target.cdn())
-                                                .state())));
+                        .map(target -> new StateOfTarget(
+                                region,
+                                target.cdn(),
+                                view.targetStates().of(region, target.cdn()).state())))
+                .toList();
         List<String> text = sentences(round, view, evidence, now);
         replaced.forEach(one -> text.add(one.actor() + " replaced these records at provider " + one.provider() + " on "
                 + one.at() + ": " + one.raw().replace("\n", ", ") + "."));
-        return new ApiJson()
-                .put("name", view.spec().name())
-                .put("asOf", round.at())
-                .put("text", text)
-                .put("health", HealthAnswer.Region.allOf(view))
-                .put("traffic", CdnTraffic.of(round, view))
-                .put("standings", standings)
-                .put("interventions", view.interventions())
-                .put("decision", view.decision())
-                .put("lastMove", view.lastMove())
-                .put("deliveries", view.syncStatuses().values())
-                .put("convergence", convergence(round, view))
-                .put(
-                        "evidence",
-                        ApiJson.list(evidence.stream()
-                                .limit(EvidenceJson.EXPLAINED_MAX)
-                                .toList()))
-                .json();
+        return ApiJson.of(new NameExplanation(
+                view.spec().name(),
+                round.at(),
+                text,
+                HealthAnswer.Region.allOf(view),
+                CdnTraffic.of(round, view),
+                states,
+                view.interventions(),
+                view.decision(),
+                view.lastMove(),
+                view.syncStatuses().values(),
+                convergence(round, view),
+                evidence.stream().limit(EvidenceAnswers.EXPLAINED_MAX).toList()));
     }
 
     private static List<String> sentences(
@@ -108,7 +121,7 @@ final class NameExplanation {
         evidence.stream()
                 .filter(one -> !(one.evidence().result().outcome() instanceof Outcome.Pass))
                 .limit(EVIDENCE_SENTENCES_MAX)
-                .forEach(one -> text.add(EvidenceJson.sentence(one)));
+                .forEach(one -> text.add(EvidenceAnswers.sentence(one)));
         return text;
     }
 

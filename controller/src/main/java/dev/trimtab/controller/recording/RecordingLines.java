@@ -1,5 +1,10 @@
 package dev.trimtab.controller.recording;
 
+import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_ABSENT;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.core.health.VantageMute;
@@ -21,6 +26,7 @@ import dev.trimtab.sim.recording.RecordingReader;
 import dev.trimtab.sim.render.JsonOutput;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
@@ -74,10 +80,49 @@ public final class RecordingLines {
 
     private final Map<String, Listing> listings = new HashMap<>();
     private final Map<SteeredName, Plan> published = new TreeMap<>();
-    private ObjectNode lastState = JSON.createObjectNode();
+    private JsonNode lastState = JSON.createObjectNode();
 
     /** A list of checks with its number in this recording. */
-    private record Listing(int number, List<CheckId> checks) {}
+    record Listing(
+            @JsonProperty("list") int number,
+            @JsonProperty("checks") List<CheckId> checks) {}
+
+    record Header(
+            @JsonProperty("format") String format,
+            @JsonProperty("version") int version,
+            @JsonProperty("product") String product,
+            @JsonProperty("configDigest") String configDigest,
+            @JsonProperty("start") Instant start,
+            @JsonProperty("names") List<SteeredName> names,
+            @JsonProperty("vantages") Collection<VantageSpec> vantages) {}
+
+    record Accepted(
+            @JsonProperty("at") Instant at,
+            @JsonProperty("vantage") VantageId vantage,
+
+            @JsonProperty("network") @JsonInclude(NON_ABSENT)
+            Optional<Network> network,
+
+            @JsonProperty("region") @JsonInclude(NON_ABSENT) Optional<RegionId> region,
+            @JsonProperty("epoch") long epoch,
+            @JsonProperty("sequence") long sequence,
+            @JsonProperty("list") int list,
+            @JsonProperty("body") String body) {}
+
+    record State(
+            @JsonProperty("at") Instant at,
+            @JsonProperty("configDigest") String configDigest,
+            @JsonProperty("muted") Map<VantageId, VantageMute> muted,
+            @JsonProperty("interventions") int interventions,
+            @JsonProperty("names") Map<SteeredName, SortedMap<RegionId, Shares>> names) {}
+
+    record Gap(
+            @JsonProperty("lost") long lost,
+            @JsonProperty("from") Instant from,
+            @JsonProperty("to") Instant to,
+            @JsonProperty("why") String why) {}
+
+    record Alive(@JsonProperty("at") Instant at) {}
 
     public RecordingLines(Set<SteeredName> names) {
         this.names = Set.copyOf(names);
@@ -88,33 +133,32 @@ public final class RecordingLines {
         List<SteeredName> recorded = spec.names().keySet().stream()
                 .filter(name -> names.isEmpty() || names.contains(name))
                 .toList();
-        return line("header")
-                .put("format", RecordingReader.FORMAT)
-                .put("version", RecordingReader.VERSION)
-                .put("product", product)
-                .put("configDigest", spec.digest())
-                .put("start", now.toString())
-                .<ObjectNode>set("names", JSON.valueToTree(recorded))
-                .set("vantages", JSON.valueToTree(spec.vantages().values()))
-                .toString();
+        return line(
+                "header",
+                new Header(
+                        RecordingReader.FORMAT,
+                        RecordingReader.VERSION,
+                        product,
+                        spec.digest(),
+                        now,
+                        recorded,
+                        spec.vantages().values()));
     }
 
-    private static ObjectNode line(String type) {
-        return JSON.createObjectNode().put("t", type);
+    private static String line(String type, Record fields) {
+        return JSON.createObjectNode()
+                .put("t", type)
+                .setAll(JSON.<ObjectNode>valueToTree(fields))
+                .toString();
     }
 
     /** A line that shows that the recording is still running. */
     public static String alive(Instant now) {
-        return line("alive").put("at", now.toString()).toString();
+        return line("alive", new Alive(now));
     }
 
     public static String lost(ReportQueue.Lost lost) {
-        return line("gap")
-                .put("lost", lost.reports())
-                .put("from", lost.from().toString())
-                .put("to", lost.to().toString())
-                .put("why", "the reader was too slow")
-                .toString();
+        return line("gap", new Gap(lost.reports(), lost.from(), lost.to(), "the reader was too slow"));
     }
 
     /** The lines for a report, after its list of checks if that is new. */
@@ -127,17 +171,19 @@ public final class RecordingLines {
             listing = listing(arrived.assignment(), lines);
             listings.put(of, listing);
         }
-        ObjectNode line = line("report")
-                .put("at", arrived.at().toString())
-                .put("vantage", report.vantage().value());
-        vantageSpec(report.vantage(), view)
-                .ifPresent(spec -> line.put("network", spec.network().asn())
-                        .put("region", spec.region().value()));
-        lines.add(line.put("epoch", report.epoch())
-                .put("sequence", report.sequence())
-                .put("list", listing.number())
-                .put("body", HexFormat.of().formatHex(ReportCodec.encodeBare(filtered(report), listing.checks())))
-                .toString());
+        Optional<VantageSpec> vantage = vantageSpec(report.vantage(), view);
+        String body = HexFormat.of().formatHex(ReportCodec.encodeBare(filtered(report), listing.checks()));
+        lines.add(line(
+                "report",
+                new Accepted(
+                        arrived.at(),
+                        report.vantage(),
+                        vantage.map(VantageSpec::network),
+                        vantage.map(VantageSpec::region),
+                        report.epoch(),
+                        report.sequence(),
+                        listing.number(),
+                        body)));
         return lines;
     }
 
@@ -154,11 +200,9 @@ public final class RecordingLines {
         }
         int number =
                 (int) listings.values().stream().map(Listing::number).distinct().count();
-        lines.add(line("checks")
-                .put("list", number)
-                .set("checks", JSON.valueToTree(checks))
-                .toString());
-        return new Listing(number, checks);
+        Listing added = new Listing(number, checks);
+        lines.add(line("checks", added));
+        return added;
     }
 
     private static Optional<VantageSpec> vantageSpec(VantageId vantage, Optional<RoundView> view) {
@@ -206,15 +250,11 @@ public final class RecordingLines {
         }
         Map<VantageId, VantageMute> muted = new TreeMap<>();
         view.vantages().forEach((id, vantage) -> vantage.muted().ifPresent(mute -> muted.put(id, mute)));
-        ObjectNode state =
-                JSON.createObjectNode().put("configDigest", view.spec().digest());
-        state.set("muted", JSON.valueToTree(muted));
-        state.put("interventions", interventions);
+        JsonNode state = JSON.valueToTree(List.of(view.spec().digest(), muted, interventions));
         if (changed.isEmpty() && state.equals(lastState)) {
             return Optional.empty();
         }
         lastState = state;
-        ObjectNode line = line("state").put("at", view.at().toString()).setAll(state);
-        return Optional.of(line.set("names", JSON.valueToTree(changed)).toString());
+        return Optional.of(line("state", new State(view.at(), view.spec().digest(), muted, interventions, changed)));
     }
 }

@@ -43,7 +43,7 @@ class EvidenceApiIT extends AgainstRunningApi {
         assertThat(contract.faults("/v1/names/{name}/explain", "get", 200, explained))
                 .isEmpty();
         assertThat(all.path("items")).hasSize(30);
-        assertThat(explained.path("evidence")).hasSize(EvidenceJson.EXPLAINED_MAX);
+        assertThat(explained.path("evidence")).hasSize(EvidenceAnswers.EXPLAINED_MAX);
         assertThat(explained.path("text").toString())
                 .contains("Seen from vantage-0 at 1970-01-01T00:00:00Z: west home fail (content), status 200, 11 bytes")
                 .contains("cf-ray: 8f1-FRA; before that: status: status 503.");

@@ -536,7 +536,6 @@ final class Departures {
      * get errors do not wait after a move away from another CDN.
      */
     private boolean reliefDue(Target from) {
-
         return situation.allTargets().stream()
                 .filter(other -> !from.failsPartly() || other.cdn().equals(from.cdn()))
                 .noneMatch(other ->

@@ -122,7 +122,7 @@ public record DrillTemplate(
 
     public record ReplayIncident(String incident) implements Action {}
 
-    public record MoveTestRecord() implements Action {}
+    public record MoveCanaryRecord() implements Action {}
 
     public record AwaitCheckIn(Optional<String> person, Duration within) implements Action {
         public static final int WITHIN_MINUTES = 15;

@@ -309,7 +309,7 @@ public sealed interface Drill {
     }
 
     /**
-     * Moves a test record away from the CDN at every provider of the name. No user asks for that record. It tests
+     * Moves a canary record away from the CDN at every provider of the name. No user asks for that record. It tests
      * credentials, APIs and name servers, but not detection, resolvers or the other CDN.
      */
     record CanaryRecord(

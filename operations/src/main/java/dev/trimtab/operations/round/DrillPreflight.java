@@ -1,5 +1,6 @@
 package dev.trimtab.operations.round;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.trimtab.core.health.Verdict;
 import dev.trimtab.core.intervention.Intervention;
 import dev.trimtab.core.intervention.Interventions;
@@ -44,7 +45,9 @@ import java.util.TreeSet;
  * @param during the same after the last step
  */
 public record DrillPreflight(
-        List<String> objections, SortedMap<RegionId, Shares> before, SortedMap<RegionId, Shares> during) {
+        @JsonProperty("objections") List<String> objections,
+        @JsonProperty("before") SortedMap<RegionId, Shares> before,
+        @JsonProperty("during") SortedMap<RegionId, Shares> during) {
     /** A drill of many names can have an objection for each. */
     private static final int OBJECTIONS_MAX = 30;
 

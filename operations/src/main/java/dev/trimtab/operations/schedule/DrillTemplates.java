@@ -90,7 +90,7 @@ public final class DrillTemplates {
             case DrillTemplate.ReplayIncident replay -> new Drill.Tabletop(name, cdn, regions, replay.incident());
             case DrillTemplate.AwaitCheckIn call -> new Drill.Access(name, cdn, regions, call.person(), call.within());
             case DrillTemplate.InjectFault fault -> new Drill.Shadow(name, cdn, regions, fault.fault(), fault.lasts());
-            case DrillTemplate.MoveTestRecord test -> new Drill.CanaryRecord(name, cdn, regions);
+            case DrillTemplate.MoveCanaryRecord test -> new Drill.CanaryRecord(name, cdn, regions);
             case DrillTemplate.MoveUsers move -> {
                 Duration ramp = move.times().ramp();
                 Duration hold = move.times().hold();

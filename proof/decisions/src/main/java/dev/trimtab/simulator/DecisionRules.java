@@ -40,7 +40,7 @@ final class DecisionRules {
 
     private static final Duration HOUR = Duration.ofHours(1);
 
-    private final SimulatedWorld world;
+    private final SeededWorld world;
     private final Consumer<String> broken;
     private final Map<String, Plan> published = new HashMap<>();
     private final Map<SteeredName, Deque<Instant>> changes = new HashMap<>();
@@ -51,7 +51,7 @@ final class DecisionRules {
     /** What DNS answered after the last round of any controller. */
     private final Map<SteeredName, Plan> servedBefore = new HashMap<>();
 
-    DecisionRules(SimulatedWorld world, Consumer<String> broken) {
+    DecisionRules(SeededWorld world, Consumer<String> broken) {
         this.world = world;
         this.broken = broken;
     }

@@ -47,9 +47,9 @@ final class ExpectedRecords {
     private static final Duration WIRE = Duration.ofSeconds(1);
     private static final Duration WARMING = Duration.ofMinutes(60);
 
-    private final SimulatedWorld world;
+    private final SeededWorld world;
 
-    ExpectedRecords(SimulatedWorld world) {
+    ExpectedRecords(SeededWorld world) {
         this.world = world;
     }
 

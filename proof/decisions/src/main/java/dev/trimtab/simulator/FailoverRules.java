@@ -39,14 +39,14 @@ final class FailoverRules {
     /** Tolerance beyond the permitted delays: two rounds and the delivery of a report. */
     private static final Duration MARGIN = Duration.ofSeconds(15);
 
-    private final SimulatedWorld world;
+    private final SeededWorld world;
     private final DecisionRules decisions;
     private final Consumer<String> broken;
 
     /** Since when users could have been moved, by controller, name, region and CDN. */
     private final Map<String, Instant> freeSince = new TreeMap<>();
 
-    FailoverRules(SimulatedWorld world, DecisionRules decisions, Consumer<String> broken) {
+    FailoverRules(SeededWorld world, DecisionRules decisions, Consumer<String> broken) {
         this.world = world;
         this.decisions = decisions;
         this.broken = broken;

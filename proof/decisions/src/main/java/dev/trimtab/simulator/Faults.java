@@ -10,7 +10,7 @@ import dev.trimtab.core.spec.Automation;
 import dev.trimtab.core.spec.CdnKind;
 import dev.trimtab.core.spec.FailureClass;
 import dev.trimtab.sim.world.SimProvider;
-import dev.trimtab.simulator.SimulatedWorld.ProviderConditions;
+import dev.trimtab.simulator.SeededWorld.ProviderConditions;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -29,7 +29,7 @@ final class Faults {
     private static final Duration QUIET_FIRST = Duration.ofMinutes(3);
     private static final Duration REPLAY_EVERY = Duration.ofMillis(200);
 
-    private final SimulatedWorld world;
+    private final SeededWorld world;
     private final SeededRandom random;
     private final Instant end;
     private final Map<Fault, Integer> affected = new EnumMap<>(Fault.class);
@@ -37,7 +37,7 @@ final class Faults {
     private final List<CdnId> edges;
     private int interventionCount;
 
-    Faults(SimulatedWorld world, SeededRandom random, Instant end) {
+    Faults(SeededWorld world, SeededRandom random, Instant end) {
         this.world = world;
         this.random = random;
         this.end = end;

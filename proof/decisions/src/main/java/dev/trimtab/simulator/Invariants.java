@@ -47,7 +47,7 @@ public final class Invariants {
     /** Time limit for raising an alert when users cannot leave a failing CDN. */
     static final Duration REPORTED_WITHIN = Duration.ofSeconds(10);
 
-    private final SimulatedWorld world;
+    private final SeededWorld world;
     private final DecisionRules decisions;
     private final FailoverRules failovers;
     private final List<String> broken = new ArrayList<>();
@@ -73,7 +73,7 @@ public final class Invariants {
      */
     private record Lost(Instant at, RecordSet covered, boolean reported) {}
 
-    Invariants(SimulatedWorld world) {
+    Invariants(SeededWorld world) {
         this.world = world;
         this.decisions = new DecisionRules(world, this::broken);
         this.failovers = new FailoverRules(world, decisions, this::broken);

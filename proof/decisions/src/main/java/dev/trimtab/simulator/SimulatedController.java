@@ -29,7 +29,7 @@ import java.util.TreeMap;
  */
 final class SimulatedController {
     private final String id;
-    private final SimulatedWorld world;
+    private final SeededWorld world;
     private final SimStore plans;
     private final List<SimProvider> providers = new ArrayList<>();
     private final Set<VantageId> unheard = new HashSet<>();
@@ -44,7 +44,7 @@ final class SimulatedController {
     private boolean cutFromDns;
     private Optional<Duration> pauseWanted = Optional.empty();
 
-    SimulatedController(String id, SimulatedWorld world, SimStore plans, SeededRandom random) {
+    SimulatedController(String id, SeededWorld world, SimStore plans, SeededRandom random) {
         this.id = id;
         this.world = world;
         this.plans = plans;

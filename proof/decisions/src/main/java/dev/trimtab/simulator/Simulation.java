@@ -19,7 +19,7 @@ public final class Simulation {
     /** How long the zone must be correct to count as stable. */
     private static final Duration STAYS = Duration.ofMinutes(3);
 
-    private final SimulatedWorld world;
+    private final SeededWorld world;
     private final Faults faults;
     private final ExpectedRecords truth;
     private final SeededRandom random;
@@ -74,7 +74,7 @@ public final class Simulation {
 
     Simulation(long seed, SimulatedInstallation setting, List<Fault> from) {
         this.seed = seed;
-        this.world = new SimulatedWorld(seed, setting);
+        this.world = new SeededWorld(seed, setting);
         this.truth = new ExpectedRecords(world);
         this.random = SeededRandom.of(seed, "storm");
         this.stormEnds = SimClock.START.plus(random.between(Duration.ofMinutes(20), Duration.ofMinutes(70)));
@@ -85,7 +85,7 @@ public final class Simulation {
         }
     }
 
-    SimulatedWorld world() {
+    SeededWorld world() {
         return world;
     }
 

@@ -38,12 +38,12 @@ class InvariantsTest {
     private static final CdnId B = new CdnId("edge-b");
 
     /** A seed with one name, one zone and compare-and-set, and the records of another installation. */
-    private final SimulatedWorld world = world();
+    private final SeededWorld world = world();
 
     private final SimulatedController controller = world.controllers().get(0);
     private final Duration ttl = world.setting().www().ttl();
 
-    private static SimulatedWorld world() {
+    private static SeededWorld world() {
         for (long seed = 1; ; seed++) {
             SimulatedInstallation setting = SimulatedInstallation.of(seed);
             if (setting.spec().names().containsKey(SimulatedInstallation.FOREIGN)
@@ -54,7 +54,7 @@ class InvariantsTest {
                     && setting.spec().cdn(B).usableShareBp() == Shares.WHOLE
                     && setting.spec().cdns().values().stream()
                             .allMatch(cdn -> cdn.cache().isEmpty())) {
-                return new SimulatedWorld(seed, setting);
+                return new SeededWorld(seed, setting);
             }
         }
     }
@@ -159,7 +159,7 @@ class InvariantsTest {
         world.invariants().sending(controller);
         assertThat(broken().get(0)).contains("without a lease");
 
-        SimulatedWorld other = world();
+        SeededWorld other = world();
         other.election().renew(other.controllers().get(0).id(), other.now().minusSeconds(12));
         other.invariants().sending(other.controllers().get(0));
         assertThat(other.invariants().broken().get(0)).contains("3000 ms of its lease left");

@@ -18,7 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** The world of one seed: adds controllers, agents and users, the rules that watch them, and a {@link SimClock}. */
-final class SimulatedWorld extends SimWorld {
+final class SeededWorld extends SimWorld {
     static final String OTHER_OWNER = "0123456789abcdef";
 
     private static final Duration RENEW_EVERY = Duration.ofSeconds(3);
@@ -37,7 +37,7 @@ final class SimulatedWorld extends SimWorld {
     private Duration wireExtra = Duration.ZERO;
     private String slowVantage = "";
 
-    SimulatedWorld(long seed, SimulatedInstallation setting) {
+    SeededWorld(long seed, SimulatedInstallation setting) {
         super(setting.providers(), id -> setting.capabilities(), SimClock.START);
         this.setting = setting;
         this.configured = setting.spec();
@@ -48,7 +48,7 @@ final class SimulatedWorld extends SimWorld {
         }
         this.invariants = new Invariants(this);
         if (setting.spec().names().containsKey(SimulatedInstallation.FOREIGN)) {
-            zones().forEach(SimulatedWorld::putForeign);
+            zones().forEach(SeededWorld::putForeign);
         }
         for (int i = 0; i < setting.controllers(); i++) {
             String id = "ctl-" + i;

@@ -10,15 +10,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Probe evidence as JSON. The agent has already shortened and redacted text from the probed servers. */
-final class EvidenceJson {
+/** Probe evidence as a list and as sentences. The agent has already shortened and redacted text from the probed servers. */
+final class EvidenceAnswers {
     /** Limit of evidence in an explanation. The full list has its own path. */
     static final int EXPLAINED_MAX = 20;
 
     private static final List<String> LOCATION_HEADERS =
             List.of("cf-ray", "x-amz-cf-pop", "x-served-by", "x-cache", "age");
 
-    private EvidenceJson() {}
+    private EvidenceAnswers() {}
 
     /** The evidence of one CDN, if it is given; the newest first. */
     static JsonObject list(List<Shown> all, ListPage page, Optional<String> cdn) {
