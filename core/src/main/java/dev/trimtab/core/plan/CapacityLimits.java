@@ -365,6 +365,13 @@ public final class CapacityLimits {
         return limits.stream().filter(limit -> limit.appliesTo(target)).toList();
     }
 
+    /** Whether the users of both targets count for the same limit. */
+    boolean sharedBy(Target one, Target other) {
+        return limits.stream()
+                .anyMatch(limit ->
+                        limit.cost(one.region(), one.cdn()) > 0 && limit.cost(other.region(), other.cdn()) > 0);
+    }
+
     /** Whether the published shares leave a target hardly any room. */
     boolean full(Target target) {
         return of(target).stream()

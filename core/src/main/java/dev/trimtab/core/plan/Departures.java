@@ -554,7 +554,7 @@ final class Departures {
             return Optional.of("it is only slow, and the users on the origin move first");
         }
         return situation
-                .returnPauseEnds()
+                .returnPauseEnds(region)
                 .map(end -> "it is only slow, and the pause after a step of a return lasts until "
                         + end.truncatedTo(ChronoUnit.SECONDS));
     }

@@ -53,17 +53,19 @@ final class ReturnConditions {
 
     /**
      * Whether the pause since the last step of a return has passed. All regions and CDNs share it, so one write has all
-     * steps. With the defaults these are 12 writes an hour, which is what returns may use.
+     * steps. With the defaults these are 12 writes an hour, which is what returns may use; partial moves count, too.
      */
     private boolean stepDue() {
         return !situation.usersStillMoving() && situation.allTargets().stream().noneMatch(this::pausesAfter);
     }
 
-    /** A partial move is a step only in its own region. The returns of other regions have no part in that write. */
+    /** A partial move contains no step for other regions. They wait only if they could take the room that its next steps need. */
     private boolean pausesAfter(Target other) {
         return other.state() instanceof TargetState.Returning last
                 && situation.justStepped(last.steppedAt())
-                && (other.region().equals(target.region()) || !partialMoveAt(other.region(), last.steppedAt()));
+                && (other.region().equals(target.region())
+                        || !partialMoveAt(other.region(), last.steppedAt())
+                        || situation.limits().sharedBy(target, other));
     }
 
     private boolean partialMoveAt(RegionId region, Instant at) {

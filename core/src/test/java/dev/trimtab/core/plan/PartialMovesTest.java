@@ -7,6 +7,7 @@ import static dev.trimtab.core.plan.PlanBench.EU;
 import static dev.trimtab.core.plan.PlanBench.ORIGIN;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.trimtab.builder.Specs;
 import dev.trimtab.core.health.ProbeCounts;
 import dev.trimtab.core.health.Verdict.State;
 import dev.trimtab.core.name.RegionId;
@@ -146,6 +147,28 @@ class PartialMovesTest {
         two.after(Duration.ofMinutes(11));
         assertThat(two.share(PlanBench.EU, A)).isEqualTo(3_300);
         assertThat(two.share(RegionId.DEFAULT, A)).isEqualTo(2_100);
+    }
+
+    @Test
+    void a_return_leaves_shared_capacity_to_the_partial_moves_of_another_region() {
+        PlanBench two = new PlanBench(Map.of(RegionId.DEFAULT, 5_000, PlanBench.EU, 5_000));
+        two.cdn(Specs.edge(A).maxShareBp(5_000));
+        beginReturnToA(two);
+        two.keepsFailing(PlanBench.EU, B, 0.15);
+        two.after(Duration.ofMinutes(9));
+        assertThat(two.share(PlanBench.EU, A)).isEqualTo(3_300);
+        assertThat(two.share(RegionId.DEFAULT, A)).isEqualTo(100);
+    }
+
+    @Test
+    void a_failover_in_another_region_does_not_end_the_pause_for_a_slow_cdn() {
+        PlanBench two = new PlanBench(Map.of(RegionId.DEFAULT, 5_000, PlanBench.EU, 5_000));
+        beginReturnToA(two);
+        two.slow(RegionId.DEFAULT, B, 5);
+        two.says(PlanBench.EU, B, State.UNHEALTHY, 1);
+        two.after(Duration.ofMinutes(3));
+        assertThat(two.share(PlanBench.EU, A)).isEqualTo(10_000);
+        assertThat(two.share(RegionId.DEFAULT, A)).isEqualTo(100);
     }
 
     private static void beginReturnToA(PlanBench bench) {
