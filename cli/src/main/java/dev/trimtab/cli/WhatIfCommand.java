@@ -4,9 +4,9 @@ import dev.trimtab.config.ConfigResult;
 import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.name.Shares;
 import dev.trimtab.core.spec.Spec;
-import dev.trimtab.operations.whatif.WhatIf;
 import dev.trimtab.provider.ProviderTypes;
 import dev.trimtab.sim.render.ResultJson;
+import dev.trimtab.sim.whatif.WhatIf;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -63,20 +63,19 @@ final class WhatIfCommand extends OfflineCommand {
     }
 
     private List<WhatIf.Row> rows(Spec spec) {
-        List<WhatIf.Row> rows = new WhatIf(
-                        spec,
+        Spec.Draft asked = spec.draft();
+        asked.names
+                .keySet()
+                .removeIf(name ->
+                        !names.isEmpty() && !names.contains(name.value()) && !names.contains(name.withoutDot()));
+        if (asked.names.isEmpty()) {
+            throw new CliFailure(ExitCode.NOT_FOUND, file + " has no name " + String.join(", ", names));
+        }
+        return new WhatIf(
+                        asked.build(),
                         id -> Optional.ofNullable(spec.providers().get(id)).flatMap(ProviderTypes::capabilities),
                         Instant.now())
                 .rows();
-        List<WhatIf.Row> asked = rows.stream()
-                .filter(row -> names.isEmpty()
-                        || names.contains(row.name().value())
-                        || names.contains(row.name().withoutDot()))
-                .toList();
-        if (asked.isEmpty()) {
-            throw new CliFailure(ExitCode.NOT_FOUND, file + " has no name " + String.join(", ", names));
-        }
-        return asked;
     }
 
     private void print(List<WhatIf.Row> rows, Output output) {

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  */
 public final class NewOutage {
     /** After a failure, all agents probe the target and its alternatives at once. Their reports arrive within this time. */
-    private static final Duration REPORTS_ARRIVE = Duration.ofSeconds(2);
+    public static final Duration REPORTS_ARRIVE = Duration.ofSeconds(2);
 
     private NewOutage() {}
 

@@ -20,7 +20,6 @@ import dev.trimtab.core.safety.RecentFailovers;
 import dev.trimtab.core.safety.SafetyContext;
 import dev.trimtab.core.spec.CdnKind;
 import dev.trimtab.core.spec.DetectSpec;
-import dev.trimtab.core.spec.FailureClass;
 import dev.trimtab.core.spec.NameSpec;
 import dev.trimtab.core.spec.TargetSpec;
 import dev.trimtab.core.status.NameView;
@@ -193,8 +192,7 @@ public record FailureForecast(
                 boolean behind =
                         fault == CdnKind.ORIGIN && round.spec().cdn(other).kind() == CdnKind.EDGE;
                 if (other.equals(cdn) || behind) {
-                    return NameCopy.failing(
-                            round.spec(), verdict, fault, Optional.of(FailureClass.STATUS), "assumed", now);
+                    return NameCopy.failing(round.spec(), verdict, fault, now);
                 }
                 return verdict.state() == Verdict.State.UNKNOWN ? verdict : proven(verdict, name);
             });

@@ -29,10 +29,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.UnaryOperator;
 
 /**
- * A name as the real decision code sees it, without agents and providers. Dry runs, what-if, forecasts and trials decide on
+ * A name as the real decision code sees it, without agents and providers. Dry runs, forecasts and trials decide on
  * such a copy, with real or assumed verdicts.
  *
  * @param fence empty when the copy must decide like a controller that does not lead
@@ -82,12 +81,8 @@ record NameCopy(Spec spec, NameSpec name, List<RegionId> regions, ShareDivision 
                 now);
     }
 
-    /**
-     * Verdicts on all targets. Sorry pages have no verdict.
-     *
-     * @param health what becomes of the verdict that a target is healthy
-     */
-    SortedMap<RegionId, SortedMap<CdnId, Verdict>> assumed(UnaryOperator<Verdict> health, Instant since) {
+    /** The verdicts while all targets are healthy. Sorry pages have no verdict. */
+    SortedMap<RegionId, SortedMap<CdnId, Verdict>> allHealthy(Instant since) {
         TreeMap<RegionId, SortedMap<CdnId, Verdict>> verdicts = new TreeMap<>();
         for (RegionId region : regions) {
             TreeMap<CdnId, Verdict> byCdn = new TreeMap<>();
@@ -96,7 +91,7 @@ record NameCopy(Spec spec, NameSpec name, List<RegionId> regions, ShareDivision 
                 int networks = probed ? name.quorum().reporting() : 0;
                 byCdn.put(
                         target.cdn(),
-                        health.apply(new Verdict(
+                        new Verdict(
                                 new TargetId(name.name(), target.cdn()),
                                 region,
                                 probed ? Verdict.State.HEALTHY : Verdict.State.UNKNOWN,
@@ -108,7 +103,7 @@ record NameCopy(Spec spec, NameSpec name, List<RegionId> regions, ShareDivision 
                                 "as assumed",
                                 Attribution.NONE,
                                 evidence(new ProbeCounts(probed ? PROBES : 0, 0), 1, 100),
-                                RecoveryProof.ASSUMED)));
+                                RecoveryProof.ASSUMED));
             }
             verdicts.put(region, byCdn);
         }
@@ -120,8 +115,7 @@ record NameCopy(Spec spec, NameSpec name, List<RegionId> regions, ShareDivision 
      *
      * @param fault the kind of CDN at which the fault lies: an edge also fails when the origin behind it does
      */
-    static Verdict failing(
-            Spec spec, Verdict was, CdnKind fault, Optional<FailureClass> cause, String reason, Instant now) {
+    static Verdict failing(Spec spec, Verdict was, CdnKind fault, Instant now) {
         if (was.state() == Verdict.State.UNKNOWN) {
             return was;
         }
@@ -132,11 +126,11 @@ record NameCopy(Spec spec, NameSpec name, List<RegionId> regions, ShareDivision 
                 was.region(),
                 behind ? Verdict.State.ORIGIN_FAULT : Verdict.State.UNHEALTHY,
                 was.state().fails() ? was.since() : now,
-                cause,
+                Optional.of(FailureClass.STATUS),
                 was.reporting(),
                 was.reporting(),
                 List.of(),
-                reason,
+                "assumed",
                 behind ? Attribution.ORIGIN : edge ? Attribution.EDGE : Attribution.NONE,
                 evidence(new ProbeCounts(PROBES, PROBES), 0, 0),
                 was.proof());

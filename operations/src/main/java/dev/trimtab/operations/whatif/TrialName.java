@@ -30,7 +30,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /** The trial of one name. */
@@ -112,12 +111,7 @@ final class TrialName {
         Instant before = round.at().minus(SafetyReview.HOUR);
         SafetyContext context =
                 SafetyContext.of(round.signals(), RecentFailovers.ALONE, new TreeSet<>(), Optional.of(before));
-        return copy.step(
-                        NameState.NONE,
-                        copy.assumed(UnaryOperator.identity(), before),
-                        Interventions.NONE,
-                        context,
-                        before)
+        return copy.step(NameState.NONE, copy.allHealthy(before), Interventions.NONE, context, before)
                 .state();
     }
 

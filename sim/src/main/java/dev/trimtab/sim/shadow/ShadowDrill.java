@@ -6,7 +6,6 @@ import dev.trimtab.core.name.ProviderId;
 import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.name.Shares;
 import dev.trimtab.core.observe.Report;
-import dev.trimtab.core.port.PlanStore;
 import dev.trimtab.core.records.Capabilities;
 import dev.trimtab.core.records.Publication;
 import dev.trimtab.core.spec.NameSpec;
@@ -136,11 +135,7 @@ public final class ShadowDrill {
         this.world = new SimWorld(name.providers(), id -> can.getOrDefault(id, SimProvider.GLOBAL), start);
         world.signals(round::signals);
         interventions.forEach(world.store().interventions()::put);
-        PlanStore.Memory memory = new PlanStore.Memory(seen.publication(), seen.targetStates(), seen.changes());
-        // With a lower fence than that of the plan, the copy would lose its lease at its first move.
-        long fence = publication.generation().fence();
-        world.store().plans().putAll(fence, new TreeMap<>(Map.of(name.name(), memory)));
-        world.zones().forEach(zone -> zone.provider().begin(publication.recordSet(name, SimController.OWNER)));
+        world.resume(seen);
         this.controller = world.controller("shadow", alone, this::receive);
     }
 

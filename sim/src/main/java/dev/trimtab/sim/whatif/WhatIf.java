@@ -1,26 +1,17 @@
-package dev.trimtab.operations.whatif;
+package dev.trimtab.sim.whatif;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
-import dev.trimtab.core.control.NameState;
-import dev.trimtab.core.control.Reconciler;
-import dev.trimtab.core.health.Verdict;
-import dev.trimtab.core.intervention.Interventions;
 import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.ProviderId;
 import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.name.Shares;
 import dev.trimtab.core.name.SteeredName;
 import dev.trimtab.core.observe.LoadSignals;
-import dev.trimtab.core.plan.Plan;
-import dev.trimtab.core.plan.ShareDivision;
 import dev.trimtab.core.records.Capabilities;
-import dev.trimtab.core.records.Publication;
 import dev.trimtab.core.safety.Decision;
-import dev.trimtab.core.safety.RecentFailovers;
 import dev.trimtab.core.safety.RuleResult;
-import dev.trimtab.core.safety.SafetyContext;
 import dev.trimtab.core.safety.SafetyReview;
 import dev.trimtab.core.spec.CdnKind;
 import dev.trimtab.core.spec.CdnSpec;
@@ -28,6 +19,7 @@ import dev.trimtab.core.spec.NameSpec;
 import dev.trimtab.core.spec.Spec;
 import dev.trimtab.core.spec.TargetSpec;
 import dev.trimtab.operations.drill.DrillResults;
+import dev.trimtab.sim.world.SimProvider;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -36,28 +28,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.Function;
-import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * Calculates the effect of every single failure, from a configuration alone. It uses the real planner and safety rules:
+ * Calculates the effect of every single failure, from a configuration alone. Each one is a {@link WhatIfRun}:
  * first everything is healthy, then one component fails. It has no measurements, no load signals and no interventions.
  */
 public final class WhatIf {
-    private static final Duration STEP = Duration.ofMinutes(1);
-
-    /**
-     * Shares count as settled after this time without a change. Caches count as warm after half an hour, and a limit
-     * may then allow more.
-     */
-    private static final Duration QUIET = Duration.ofMinutes(35);
-
-    private static final Duration FAILING_MAX = Duration.ofHours(6);
-    private static final Duration RETURNING_MAX = Duration.ofHours(24);
-
     /** Shares by region: before the failure, after the first decision, and after the last change. */
     public record Course(
             @JsonProperty("before") SortedMap<RegionId, Shares> before,
@@ -91,6 +69,16 @@ public final class WhatIf {
             public String toString() {
                 return "provider " + provider;
             }
+        }
+
+        /** Whether requests to this CDN fail for the users of a region. */
+        default boolean hits(CdnId target, RegionId from) {
+            return switch (this) {
+                case OfCdn(CdnId cdn, Optional<RegionId> region) ->
+                    cdn.equals(target) && region.map(from::equals).orElse(true);
+                case OfOrigin origin -> true;
+                case OfProvider provider -> false;
+            };
         }
 
         @JsonProperty("kind")
@@ -145,18 +133,10 @@ public final class WhatIf {
         }
     }
 
-    /** Everything that the result depends on. Names with equal values are calculated once. */
-    private record Key(
-            List<TargetSpec> targets,
-            List<CdnId> fallbackOrder,
-            List<RegionId> regions,
-            ShareDivision division,
-            List<Object> policies) {}
-
     private final Spec spec;
-    private final Function<ProviderId, Optional<Capabilities>> capabilities;
+    private final Function<ProviderId, Capabilities> capabilities;
     private final Instant start;
-    private final Map<Key, List<Row>> known = new HashMap<>();
+    private final Map<List<Object>, List<Row>> known = new HashMap<>();
 
     /**
      * @param capabilities of each provider; empty for a provider that this build does not know, which is assumed to
@@ -165,7 +145,7 @@ public final class WhatIf {
      */
     public WhatIf(Spec spec, Function<ProviderId, Optional<Capabilities>> capabilities, Instant start) {
         this.spec = spec;
-        this.capabilities = capabilities;
+        this.capabilities = provider -> capabilities.apply(provider).orElse(SimProvider.REGIONAL);
         this.start = start;
     }
 
@@ -173,17 +153,9 @@ public final class WhatIf {
     public List<Row> rows() {
         List<Row> rows = new ArrayList<>();
         for (NameSpec name : spec.names().values()) {
-            List<Capabilities> can = capabilities(name);
-            List<RegionId> regions =
-                    can.isEmpty() ? withDefault(name.regions()) : Capabilities.commonRegions(name, can);
-            ShareDivision division = Capabilities.commonDivision(can);
-            Key key = new Key(
-                    name.targets(),
-                    name.fallbackOrder(),
-                    regions,
-                    division,
-                    List.of(name.failback(), name.limits(), name.providers(), name.steered(), name.regions()));
-            for (Row same : known.computeIfAbsent(key, first -> calculated(name, regions, division))) {
+            List<RegionId> regions = Capabilities.commonRegions(
+                    name, name.providers().stream().map(capabilities).toList());
+            for (Row same : known.computeIfAbsent(settings(name), first -> calculated(name, regions))) {
                 rows.add(new Row(
                         name.name(),
                         same.failure,
@@ -197,103 +169,52 @@ public final class WhatIf {
         return rows;
     }
 
-    private List<Row> calculated(NameSpec name, List<RegionId> regions, ShareDivision division) {
-        NameCopy copy = NameCopy.automatic(spec, name, regions, division);
-        Run healthy = new Run(copy, NameState.NONE, start);
-        healthy.settle(UnaryOperator.identity());
-        return failures(name, regions).stream()
-                .map(failure -> new Run(copy, healthy.state, healthy.now.plus(SafetyReview.HOUR)).row(name, failure))
+    /** Everything that the result depends on. Names with equal settings are calculated once. */
+    private static List<Object> settings(NameSpec name) {
+        return List.of(
+                name.targets().stream()
+                        .map(target -> List.of(target.cdn(), target.weights()))
+                        .toList(),
+                name.fallbackOrder(),
+                name.regions(),
+                name.providers(),
+                name.ttl(),
+                name.quorum(),
+                name.detect(),
+                name.failback(),
+                name.limits(),
+                name.notSteeredBecause());
+    }
+
+    private List<Row> calculated(NameSpec name, List<RegionId> regions) {
+        WhatIfRun healthy = new WhatIfRun(spec, name, regions, capabilities, start);
+        healthy.settle();
+        // The writes of the start must not count against the hourly budget.
+        Instant later = healthy.now().plus(SafetyReview.HOUR);
+        return failures(name, regions).parallelStream()
+                .map(failure -> {
+                    WhatIfRun run = new WhatIfRun(spec, name, regions, capabilities, later);
+                    run.resume(healthy.seen());
+                    return row(name, regions, failure, run);
+                })
                 .toList();
     }
 
-    /** One name before, or during and after one failure, in steps of one minute. */
-    private final class Run {
-        private final NameCopy copy;
-        private Instant now;
-        private NameState state;
-
-        Run(NameCopy copy, NameState state, Instant now) {
-            this.copy = copy;
-            this.state = state;
-            this.now = now;
+    private Row row(NameSpec name, List<RegionId> regions, Failure failure, WhatIfRun run) {
+        SortedMap<RegionId, Shares> before = run.shares();
+        Instant failedAt = run.now();
+        Decision first = run.fail(failure);
+        Instant decidedAt = run.now();
+        SortedMap<RegionId, Shares> atOnce = run.shares();
+        run.settle();
+        Optional<Duration> settledAfter = run.changedSince(failedAt)
+                .map(at -> at.isAfter(decidedAt) ? Duration.between(decidedAt, at) : Duration.ZERO);
+        Course course = new Course(before, atOnce, run.shares());
+        List<String> notes = notes(name, regions, failure, course);
+        if (first.keeps() && !first.failingWithUsers().isEmpty()) {
+            notes.add(first.because());
         }
-
-        Row row(NameSpec name, Failure failure) {
-            UnaryOperator<Verdict> failing = verdict -> during(failure, verdict);
-            SortedMap<RegionId, Shares> before = shares();
-            Instant failedAt = now;
-            Decision first = decide(failing);
-            SortedMap<RegionId, Shares> atOnce = shares();
-            settle(failing);
-            Optional<Duration> settledAfter = state.memory()
-                    .publication()
-                    .map(Publication::at)
-                    .filter(at -> !at.isBefore(failedAt))
-                    .map(at -> Duration.between(failedAt, at));
-            Course course = new Course(before, atOnce, shares());
-            List<String> notes = notes(name, copy.regions(), failure, course);
-            if (first.keeps() && !first.failingWithUsers().isEmpty()) {
-                notes.add(first.because());
-            }
-            return new Row(name.name(), failure, course, first.heldBy(), settledAfter, restore(before), notes);
-        }
-
-        private Verdict during(Failure failure, Verdict healthy) {
-            return switch (failure) {
-                case Failure.OfCdn(CdnId cdn, Optional<RegionId> region) ->
-                    cdn.equals(healthy.target().cdn())
-                                    && region.map(healthy.region()::equals).orElse(true)
-                            ? failing(healthy, spec.cdn(cdn).kind())
-                            : healthy;
-                case Failure.OfOrigin origin -> failing(healthy, CdnKind.ORIGIN);
-                case Failure.OfProvider provider -> healthy;
-            };
-        }
-
-        private Verdict failing(Verdict healthy, CdnKind fault) {
-            return NameCopy.failing(spec, healthy, fault, Optional.empty(), healthy.reason(), now);
-        }
-
-        private void settle(UnaryOperator<Verdict> health) {
-            Instant end = now.plus(FAILING_MAX);
-            Instant quietSince = now;
-            while (now.isBefore(end) && now.isBefore(quietSince.plus(QUIET))) {
-                if (decide(health).writes()) {
-                    quietSince = now;
-                }
-                now = now.plus(STEP);
-            }
-        }
-
-        private Optional<Duration> restore(SortedMap<RegionId, Shares> before) {
-            Instant mended = now;
-            while (!shares().equals(before)) {
-                if (now.isAfter(mended.plus(RETURNING_MAX))) {
-                    return Optional.empty();
-                }
-                decide(UnaryOperator.identity(), mended);
-                now = now.plus(STEP);
-            }
-            return Optional.of(Duration.between(mended, now));
-        }
-
-        private SortedMap<RegionId, Shares> shares() {
-            return state.current().map(Plan::shares).orElseGet(TreeMap::new);
-        }
-
-        /** @param health what becomes of the verdict on a healthy target */
-        private Decision decide(UnaryOperator<Verdict> health) {
-            return decide(health, now);
-        }
-
-        private Decision decide(UnaryOperator<Verdict> health, Instant healthySince) {
-            SafetyContext context =
-                    SafetyContext.of(LoadSignals.NONE, RecentFailovers.ALONE, new TreeSet<>(), Optional.of(now));
-            Reconciler.Result result =
-                    copy.step(state, copy.assumed(health, healthySince), Interventions.NONE, context, now);
-            state = result.state();
-            return result.decision();
-        }
+        return new Row(name.name(), failure, course, first.heldBy(), settledAfter, run.restore(before), notes);
     }
 
     /** Sorry pages have no verdict, so their failure changes nothing. */
@@ -351,19 +272,5 @@ public final class WhatIf {
             }
         }
         return notes;
-    }
-
-    private List<Capabilities> capabilities(NameSpec name) {
-        return name.providers().stream()
-                .flatMap(provider -> capabilities.apply(provider).stream())
-                .toList();
-    }
-
-    private static List<RegionId> withDefault(List<RegionId> regions) {
-        List<RegionId> all = new ArrayList<>(regions);
-        if (!all.contains(RegionId.DEFAULT)) {
-            all.add(RegionId.DEFAULT);
-        }
-        return all;
     }
 }

@@ -1,4 +1,4 @@
-package dev.trimtab.operations.whatif;
+package dev.trimtab.sim.whatif;
 
 import static dev.trimtab.core.control.World.A;
 import static dev.trimtab.core.control.World.B;
@@ -15,6 +15,8 @@ import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.name.Shares;
 import dev.trimtab.core.records.Capabilities;
 import dev.trimtab.core.spec.Automation;
+import dev.trimtab.core.spec.CdnKind;
+import dev.trimtab.core.spec.CdnSpec;
 import dev.trimtab.core.spec.LimitsSpec;
 import dev.trimtab.core.spec.Spec;
 import dev.trimtab.fake.FakeDnsProvider;
@@ -78,6 +80,36 @@ class WhatIfTest {
     }
 
     @Test
+    void users_get_the_sorry_page_when_all_targets_have_failed_for_its_delay() {
+        CdnId sorry = new CdnId("sorry");
+        Spec spec = Specs.from(SPEC)
+                .cdn(Specs.cdn(sorry, CdnKind.STATIC))
+                .name(Specs.from(SPEC.names().get(World.WWW)).target(sorry, 0))
+                .build();
+
+        WhatIf.Row row = rows(spec).get(3);
+
+        assertThat(row.course().atOnce()).isEqualTo(row.course().before());
+        assertThat(row.course().settled().get(RegionId.DEFAULT).of(sorry)).isEqualTo(Shares.WHOLE);
+        assertThat(row.settledAfter()).contains(CdnSpec.SORRY_AFTER);
+    }
+
+    @Test
+    void the_first_move_includes_an_origin_whose_gate_must_open() {
+        CdnSpec.Bypass gate = new CdnSpec.Bypass(
+                Optional.of("https://gate.example.com"), Optional.empty(), Duration.ofSeconds(5), Optional.empty());
+        Spec spec = Specs.from(SPEC)
+                .cdn(Specs.edge(B).maxShareBp(5_000))
+                .cdn(Specs.from(SPEC.cdn(ORIGIN)).bypass(gate))
+                .build();
+
+        WhatIf.Row row = row(spec, A);
+
+        assertThat(row.course().atOnce().get(RegionId.DEFAULT)).isEqualTo(shares(3_200, 5_000, 1_800));
+        assertThat(row.notes()).singleElement().asString().startsWith("origin is behind a gate");
+    }
+
+    @Test
     void a_provider_with_a_single_answer_moves_all_users_at_once() {
         List<WhatIf.Row> rows = new WhatIf(SPEC, id -> Optional.of(oneOf()), World.START).rows();
         assertThat(rows.get(0).course().before().get(RegionId.DEFAULT)).isEqualTo(shares(10_000, 0, 0));
@@ -89,8 +121,8 @@ class WhatIfTest {
     void no_capacity_rule_blocks_a_plan_of_the_planner() {
         Seeds.forAll(60, random -> {
             Spec spec = random(random);
-            List<WhatIf.Row> rows =
-                    new WhatIf(spec, id -> Optional.of(apart(random.nextBoolean())), World.START).rows();
+            Capabilities can = apart(random.nextBoolean());
+            List<WhatIf.Row> rows = new WhatIf(spec, id -> Optional.of(can), World.START).rows();
             assertThat(rows)
                     .filteredOn(row -> row.failure() instanceof WhatIf.Failure.OfCdn)
                     // Without enough capacity for all users there is no first plan.
