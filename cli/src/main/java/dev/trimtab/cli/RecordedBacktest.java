@@ -9,6 +9,7 @@ import dev.trimtab.result.FailureText;
 import dev.trimtab.sim.recording.Backtest;
 import dev.trimtab.sim.recording.BacktestResult;
 import dev.trimtab.sim.recording.DamagedException;
+import dev.trimtab.sim.recording.RecordingLine;
 import dev.trimtab.sim.recording.RecordingReader;
 import dev.trimtab.sim.recording.RecordingReader.RecordingEntry;
 import dev.trimtab.sim.render.ResultJson;
@@ -43,7 +44,7 @@ final class RecordedBacktest {
         this.err = err;
     }
 
-    private record Part(Path file, RecordingEntry.Header head) {}
+    private record Part(Path file, RecordingLine.Header head) {}
 
     ExitCode run(Path config, Optional<Path> candidate, List<Path> files, boolean json) {
         specs.put("config", PolicyFromConfiguration.reading(config, err).spec());

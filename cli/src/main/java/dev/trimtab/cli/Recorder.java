@@ -1,8 +1,8 @@
 package dev.trimtab.cli;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.cli.Operation.Request;
+import dev.trimtab.sim.recording.RecordingLine;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -114,11 +114,8 @@ final class Recorder {
                 }
             }
         } finally {
-            ObjectNode last = JSON.createObjectNode()
-                    .put("t", "end")
-                    .put("at", Instant.now().toString())
-                    .put("why", why.get().map(Recorder::word).orElse("refused"));
-            file.end(last.toString());
+            String reason = why.get().map(Recorder::word).orElse("refused");
+            file.end(new RecordingLine.End(Instant.now(), reason).json());
         }
     }
 
@@ -183,12 +180,8 @@ final class Recorder {
                 stream = client.stream(request);
                 receivedAt = System.nanoTime();
                 gaps++;
-                if (!file.line(JSON.createObjectNode()
-                        .put("t", "gap")
-                        .put("from", lastLine.toString())
-                        .put("to", Instant.now().toString())
-                        .put("why", "the connection was lost")
-                        .toString())) {
+                var gap = new RecordingLine.Gap(Optional.empty(), lastLine, Instant.now(), "the connection was lost");
+                if (!file.line(gap.json())) {
                     stop(Why.SIZE);
                 }
                 return;

@@ -13,6 +13,7 @@ import dev.trimtab.core.records.Capabilities;
 import dev.trimtab.core.spec.NameSpec;
 import dev.trimtab.core.spec.Spec;
 import dev.trimtab.core.spec.TargetSpec;
+import dev.trimtab.core.spec.VantageSpec;
 import dev.trimtab.sim.recording.RecordingReader.RecordingEntry;
 import java.io.IOException;
 import java.io.InputStream;
@@ -78,32 +79,35 @@ public final class Backtest {
 
     private void record(RecordingEntry recorded) {
         switch (recorded) {
-            case RecordingEntry.Header header -> header(header);
-            case RecordingEntry.State state -> state(state);
+            case RecordingLine.Header header -> header(header);
+            case RecordingLine.State state -> state(state);
             case RecordingEntry.Accepted received -> received(received);
-            case RecordingEntry.Gap gap ->
-                notes.add((gap.lost() < 0 ? "an unknown number of" : "" + gap.lost())
+            case RecordingLine.Gap gap ->
+                notes.add(gap.lost().map(String::valueOf).orElse("an unknown number of")
                         + " reports are missing in the recording, " + gap.from() + " to " + gap.to() + ": "
                         + gap.why());
-            case RecordingEntry.End end -> advance(end.at());
+            case RecordingLine.End end -> advance(end.at());
         }
     }
 
-    private void header(RecordingEntry.Header header) {
+    private void header(RecordingLine.Header header) {
         if (!begun) {
             recordedNames.addAll(header.names());
         }
-        recordedVantages.addAll(header.regions().keySet());
-        header.regions()
-                .forEach((vantage, region) -> asked.forEach((word, spec) -> {
-                    var configured = spec.vantages().get(vantage);
-                    if (configured == null) {
-                        notes.add(word + " has no vantage " + vantage + ": its reports are ignored");
-                    } else if (!configured.region().equals(region)) {
-                        notes.add(word + " has vantage " + vantage + " in region " + configured.region()
-                                + ", but it was recorded in " + region);
-                    }
-                }));
+        for (VantageSpec recorded : header.vantages()) {
+            VantageId vantage = recorded.id();
+            RegionId region = recorded.region();
+            recordedVantages.add(vantage);
+            asked.forEach((word, spec) -> {
+                var configured = spec.vantages().get(vantage);
+                if (configured == null) {
+                    notes.add(word + " has no vantage " + vantage + ": its reports are ignored");
+                } else if (!configured.region().equals(region)) {
+                    notes.add(word + " has vantage " + vantage + " in region " + configured.region()
+                            + ", but it was recorded in " + region);
+                }
+            });
+        }
     }
 
     /** Starts the replay with the first record that has a time. Until then only the names are known. */
@@ -133,7 +137,7 @@ public final class Backtest {
                 replays.values().stream().findFirst().map(replay -> new UserImpact(replay.spec(), replay.statistics()));
     }
 
-    private void state(RecordingEntry.State state) {
+    private void state(RecordingLine.State state) {
         boolean start = !begun;
         begin(state.at());
         advance(state.at());
@@ -148,7 +152,8 @@ public final class Backtest {
             }));
         }
         state.published().forEach((name, regions) -> published(state.at(), name, regions));
-        state.muted().forEach((vantage, reason) -> notes.add(vantage + " was ignored during the recording: " + reason));
+        state.muted()
+                .forEach((vantage, mute) -> notes.add(vantage + " was ignored during the recording: " + mute.reason()));
         interfered |= state.interventions() > 0;
     }
 

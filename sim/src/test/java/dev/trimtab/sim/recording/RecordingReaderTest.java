@@ -12,7 +12,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Tag;
@@ -22,6 +25,9 @@ final class RecordingReaderTest {
     private static final String HEADER = "{\"t\":\"header\",\"format\":\"trimtab-recording\",\"version\":1,"
             + "\"product\":\"test\",\"configDigest\":\"d\",\"start\":\"2026-11-24T10:00:00Z\",\"names\":[],"
             + "\"vantages\":[]}";
+
+    private static final String REPORT = """
+            {"t":"report","at":"2026-11-24T10:00:00Z","vantage":"ams","list":%d,"body":"02ff"}""";
 
     @Test
     void a_complete_recording_is_read() throws Exception {
@@ -33,7 +39,7 @@ final class RecordingReaderTest {
         assertThat(records).hasSize(1 + 1 + 60 + 1 + 1);
         assertThat(records.get(0))
                 .isInstanceOfSatisfying(
-                        RecordingEntry.Header.class,
+                        RecordingLine.Header.class,
                         head -> assertThat(head.names()).containsExactly(Tape.WWW));
         assertThat(records.get(2)).isInstanceOfSatisfying(RecordingEntry.Accepted.class, accepted -> {
             assertThat(accepted.at()).isEqualTo(Tape.START);
@@ -41,8 +47,9 @@ final class RecordingReaderTest {
             assertThat(accepted.report().observations()).hasSize(2);
         });
         assertThat(records)
-                .filteredOn(RecordingEntry.Gap.class::isInstance)
-                .containsExactly(new RecordingEntry.Gap(7, Tape.at(20), Tape.at(22), "the reader was too slow"));
+                .filteredOn(RecordingLine.Gap.class::isInstance)
+                .containsExactly(
+                        new RecordingLine.Gap(Optional.of(7L), Tape.at(20), Tape.at(22), "the reader was too slow"));
     }
 
     @Test
@@ -109,15 +116,11 @@ final class RecordingReaderTest {
         assertDamage("line 1: not JSON", packed("{"));
         assertDamage("recording version 2, but this version of trimtab reads 1", packed(HEADER.replace(":1,", ":2,")));
         assertDamage(
-                "line 2: a report on list 4, which the recording does not define",
-                packed(HEADER, "{\"t\":\"report\",\"list\":4}"));
+                "line 2: a report on list 4, which the recording does not define", packed(HEADER, REPORT.formatted(4)));
         assertDamage("line 2: \"at\" is missing or not a text", packed(HEADER, "{\"t\":\"end\",\"why\":\"time\"}"));
         assertDamage(
                 "line 3: malformed report",
-                packed(
-                        HEADER,
-                        "{\"t\":\"checks\",\"list\":0,\"checks\":[]}",
-                        "{\"t\":\"report\",\"list\":0,\"body\":\"02ff\"}"));
+                packed(HEADER, "{\"t\":\"checks\",\"list\":0,\"checks\":[]}", REPORT.formatted(0)));
         assertDamage(
                 "line 2: shares add up to 9999 bp",
                 packed(
@@ -131,6 +134,57 @@ final class RecordingReaderTest {
         read(packed(HEADER, "{\"t\":\"weather\",\"sun\":true}"), records);
 
         assertThat(records).hasSize(1);
+    }
+
+    @Test
+    void each_type_of_line_is_written_as_it_was_read() throws Exception {
+        for (String line : everyType()) {
+            assertThat(RecordingJson.read(RecordingJson.parse(line)).map(RecordingLine::json))
+                    .contains(line);
+            String later = line.replaceFirst("}$", ",\"later\":[{}]}");
+            assertThat(RecordingJson.read(RecordingJson.parse(later)).map(RecordingLine::json))
+                    .contains(line);
+        }
+    }
+
+    @Test
+    void a_wrong_key_or_value_is_reported_without_the_names_of_classes() throws Exception {
+        List<String> lines = everyType();
+        Pattern keyOrValue = Pattern.compile("(?<=.)(?=(\"[^\",]*\"|(?<=:)\\d+|\\[[^\\[\\]]*]|\\{[^{}]*}))");
+        for (String line : lines) {
+            for (MatchResult part : keyOrValue.matcher(line).results().toList()) {
+                for (String wrong : List.of("null", "-1", "1e40", "true", "\"\"", "\"?\"", "[]", "[null]", "{}")) {
+                    String damaged = line.substring(0, part.start(1)) + wrong + line.substring(part.end(1));
+                    try {
+                        List<RecordingEntry> records = new ArrayList<>();
+                        read(packed(lines.get(0), lines.get(1), damaged), records);
+                        assertThat(records.toString()).as(damaged).doesNotContain("null");
+                    } catch (DamagedException found) {
+                        assertThat(found.getMessage())
+                                .as(damaged)
+                                .contains("line 3: ")
+                                .doesNotContain("java.", "dev.trimtab", "Exception", "\"\" is missing");
+                    }
+                }
+            }
+        }
+    }
+
+    private static List<String> everyType() throws IOException {
+        byte[] tape = new Tape()
+                .published(0, 5_000, 5_000)
+                .probes(0, 1, (vantage, cdn, second) -> false)
+                .line("""
+                {"t":"state","at":"%1$s","configDigest":"d","muted":{"fra":{"why":"of-a-later-version",\
+                "since":"%1$s","reason":"r"}},"interventions":1,"names":{}}
+                {"t":"gap","lost":7,"from":"%1$s","to":"%1$s","why":"slow"}
+                {"t":"gap","from":"%1$s","to":"%1$s","why":"lost"}
+                {"t":"alive","at":"%1$s"}
+                {"t":"end","at":"%1$s","why":"time"}""".formatted(Tape.START))
+                .bytes();
+        try (GZIPInputStream in = new GZIPInputStream(new ByteArrayInputStream(tape))) {
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8).lines().toList();
+        }
     }
 
     private static void assertDamage(String message, byte[] bytes) {
