@@ -1,5 +1,6 @@
 package dev.trimtab.controller.http;
 
+import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.trimtab.controller.journal.EventJournal;
 import dev.trimtab.core.event.Event;
@@ -19,11 +20,11 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.util.Collection;
-import java.util.Optional;
-import org.jspecify.annotations.Nullable;
+import java.util.List;
+import java.util.Map;
 
 /**
- * An object in an answer of the API. Its fields take values as the code has them, and Jackson writes them: names and times as
+ * Maps records to answers of the API. Their fields have values as the code has them, and Jackson writes names and times as
  * texts, durations in milliseconds, shares in basis points, an empty {@code Optional} as null, streams as lists.
  */
 final class ApiJson {
@@ -36,7 +37,6 @@ final class ApiJson {
             .as(ShareDivision.class, division -> division.oneAnswer() ? "one-of" : "weights")
             .as(Duration.class, Duration::toMillis)
             .as(Plan.class, NameAnswers.SentPlan::of)
-            .as(ApiJson.class, object -> object.json)
             .as(JsonObject.class, JsonObject::getMap)
             .as(JsonArray.class, JsonArray::getList)
             .as(ActiveProblem.Type.class, ActiveProblem.Type::word)
@@ -48,33 +48,10 @@ final class ApiJson {
             .as(Remedy.class, RemedyRequest::of)
             .mapper();
 
-    private final JsonObject json = new JsonObject();
-
-    ApiJson put(String field, @Nullable Object value) {
-        // Each conversion writes and parses the value, which adds up in long lists.
-        json.put(
-                field,
-                switch (value) {
-                    case null -> null;
-                    case String text -> text;
-                    case Integer number -> number;
-                    case Boolean flag -> flag;
-                    default -> MAPPER.convertValue(value, Object.class);
-                });
-        return this;
-    }
-
-    /** Leaves the field out when there is no value. */
-    ApiJson putIfPresent(String field, Optional<?> value) {
-        return value.isPresent() ? put(field, value) : this;
-    }
-
-    JsonObject json() {
-        return json;
-    }
+    private ApiJson() {}
 
     static JsonObject of(Object record) {
-        return new ApiJson().put("value", record).json.getJsonObject("value");
+        return new JsonObject(MAPPER.convertValue(record, new TypeReference<Map<String, Object>>() {}));
     }
 
     /** A run outside of a list, where the names of a full failover are not cut. */
@@ -87,6 +64,6 @@ final class ApiJson {
     }
 
     static JsonArray list(Collection<?> values) {
-        return new ApiJson().put("values", values).json.getJsonArray("values");
+        return new JsonArray(MAPPER.convertValue(values, List.class));
     }
 }

@@ -1,7 +1,10 @@
 package dev.trimtab.controller.http;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.trimtab.config.ProblemText;
 import dev.trimtab.controller.cluster.EvidenceStore;
+import dev.trimtab.controller.http.ConfigRoutes.Proposal;
 import dev.trimtab.core.name.SteeredName;
 import dev.trimtab.core.status.NameView;
 import dev.trimtab.core.status.RoundView;
@@ -115,13 +118,12 @@ final class ApiOperations {
     }
 
     private void readyz(RoutingContext request, Access access) {
-        Optional<RoundView> view = ports.view().get();
-        Readiness readiness = Readiness.of(view, access.troubles());
+        Readiness readiness = Readiness.of(ports.view().get(), access.troubles());
         // If no controller has finished a round, a load balancer must still send them DNS queries.
-        boolean serves = readiness.state() == Readiness.State.READY
+        boolean serves = readiness.ready()
                 || ("for=dns".equals(request.request().query())
                         && ports.peers().neededForDns().getAsBoolean());
-        ApiExchange.json(request, serves ? 200 : 503, readiness.json(view));
+        ApiExchange.json(request, serves ? 200 : 503, ApiJson.of(readiness));
     }
 
     /** The body has a token of its own. */
@@ -152,18 +154,11 @@ final class ApiOperations {
                         ports.clock().instant()))));
         blocking("zone", request -> {
             String zone = parameter(request, "zone");
-            ApiExchange.json(
-                    request,
-                    200,
-                    new JsonObject()
-                            .put("zone", zone)
-                            .put(
-                                    "file",
-                                    ports.zoneFile()
-                                            .apply(zone)
-                                            .orElseThrow(() -> new ApiProblem(
-                                                    ApiProblem.Code.NOT_FOUND,
-                                                    "the embedded DNS server has no zone of this name"))));
+            String file = ports.zoneFile()
+                    .apply(zone)
+                    .orElseThrow(() -> new ApiProblem(
+                            ApiProblem.Code.NOT_FOUND, "the embedded DNS server has no zone of this name"));
+            ApiExchange.json(request, 200, ApiJson.of(new Zone(zone, file)));
         });
         answer(
                 "health",
@@ -235,8 +230,8 @@ final class ApiOperations {
                                             RequestBody.steered(request),
                                             cdn(request)))));
             answer(kind.word(), request -> {
-                JsonObject shown = interventions.one(kind, parameter(request, "id"));
-                ApiExchange.tagged(request, InterventionRoutes.tag(shown), shown);
+                InterventionAnswer shown = interventions.one(kind, parameter(request, "id"));
+                ApiExchange.tagged(request, shown.tag(), ApiJson.of(shown));
             });
         }
     }
@@ -296,10 +291,14 @@ final class ApiOperations {
         drillCommand("closeDrillFinding", request -> DrillReports.close(ApiExchange.body(request)));
         blocking(
                 "applyConfig",
-                request -> create(request, (body, actor) -> configs.preview(body.whole(), actor), (body, actor) -> {
-                    Optional<IdempotencyKey> key = IdempotencyKey.of(request, actor);
-                    return given.once(key, () -> configs.apply(body.whole(), actor, key));
-                }));
+                request -> create(
+                        request,
+                        (body, actor) -> ApiJson.of(configs.preview(Proposal.of(body.whole()), actor)),
+                        (body, actor) -> {
+                            Optional<IdempotencyKey> key = IdempotencyKey.of(request, actor);
+                            return given.once(
+                                    key, () -> ApiJson.of(configs.apply(Proposal.of(body.whole()), actor, key)));
+                        }));
         blocking(
                 "acceptConfig",
                 request -> change(
@@ -407,10 +406,17 @@ final class ApiOperations {
     }
 
     private static JsonObject decisions(List<Decisions.Entry> entries) {
-        Stream<JsonObject> items =
-                entries.stream().map(entry -> ApiJson.of(entry).put("facts", new JsonObject(entry.facts())));
-        return new ApiJson().put("items", items).json();
+        return ApiJson.of(
+                ListPage.Part.whole(entries).map(entry -> new SentDecision(entry, new JsonObject(entry.facts()))));
     }
+
+    record SentDecision(
+            @JsonUnwrapped Decisions.Entry entry,
+            @JsonProperty("facts") JsonObject facts) {}
+
+    record Zone(
+            @JsonProperty("zone") String zone,
+            @JsonProperty("file") String file) {}
 
     private Handler<RoutingContext> view(Function<RoutingContext, Function<RoundView, JsonObject>> render) {
         return request -> ApiExchange.json(request, 200, render.apply(request).apply(ports.round()));

@@ -1,10 +1,16 @@
 package dev.trimtab.controller.http;
 
+import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_EMPTY;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.trimtab.core.name.SteeredName;
+import dev.trimtab.core.safety.RuleResult;
 import io.vertx.core.http.HttpServerResponse;
 import io.vertx.core.json.JsonObject;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 
 /** An error response of the API, as RFC 9457 problem details. Handlers throw it; clients never see a stack trace. */
 final class ApiProblem extends RuntimeException {
@@ -52,24 +58,47 @@ final class ApiProblem extends RuntimeException {
             @JsonProperty("pointer") String pointer,
             @JsonProperty("detail") String detail) {}
 
+    /** The fields that some problems have beside the standard ones. */
+    @JsonInclude(NON_EMPTY)
+    sealed interface Extension {}
+
+    record Faults(@JsonProperty("errors") List<Fault> errors) implements Extension {}
+
+    record Refusal(
+            @JsonProperty("objections") List<String> objections,
+            @JsonProperty("blockedBy") List<BlockedName> blockedBy) implements Extension {}
+
+    record ChangedPlan(@JsonProperty("planDigest") String planDigest) implements Extension {}
+
+    record BlockedName(
+            @JsonUnwrapped RuleResult.Ruling ruling,
+            @JsonProperty("name") SteeredName name) {}
+
+    record Body(
+            @JsonProperty("type") String type,
+            @JsonProperty("title") String title,
+            @JsonProperty("status") int status,
+            @JsonProperty("code") String code,
+            @JsonProperty("detail") String detail,
+            @JsonProperty("instance") String instance,
+            @JsonUnwrapped Extension extension) {}
+
     static final String TYPE_PREFIX = "https://trimtab.dev/problems/";
 
     /** Keeps the answer to a large, wrong body small. */
     private static final int FAULTS_MAX = 50;
 
     private final Code code;
-    private final transient List<Fault> faults;
-    private final transient JsonObject extra;
+    private final transient Extension extension;
 
     ApiProblem(Code code, String detail) {
-        this(code, detail, List.of(), new JsonObject());
+        this(code, detail, new Faults(List.of()));
     }
 
-    ApiProblem(Code code, String detail, List<Fault> faults, JsonObject extra) {
+    ApiProblem(Code code, String detail, Extension extension) {
         super(detail, null, false, false);
         this.code = code;
-        this.faults = new ArrayList<>(faults);
-        this.extra = extra;
+        this.extension = extension;
     }
 
     /** Refuses a body for all its faults. */
@@ -81,8 +110,7 @@ final class ApiProblem extends RuntimeException {
         return new ApiProblem(
                 Code.VALIDATION_FAILED,
                 detail,
-                faults.stream().limit(FAULTS_MAX).toList(),
-                new JsonObject());
+                new Faults(faults.stream().limit(FAULTS_MAX).toList()));
     }
 
     static ApiProblem invalid(String pointer, String detail) {
@@ -94,17 +122,9 @@ final class ApiProblem extends RuntimeException {
     }
 
     JsonObject json(String instance) {
-        JsonObject json = new JsonObject()
-                .put("type", TYPE_PREFIX + code.word())
-                .put("title", code.title)
-                .put("status", code.status)
-                .put("code", code.word())
-                .put("detail", getMessage())
-                .put("instance", instance);
-        if (!faults.isEmpty()) {
-            json.put("errors", ApiJson.list(faults));
-        }
-        return json.mergeIn(extra);
+        String detail = Objects.requireNonNull(getMessage());
+        return ApiJson.of(
+                new Body(TYPE_PREFIX + code.word(), code.title, code.status, code.word(), detail, instance, extension));
     }
 
     void answer(HttpServerResponse response, String instance) {

@@ -1,5 +1,10 @@
 package dev.trimtab.controller.http;
 
+import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_ABSENT;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.trimtab.config.ConfigEdit;
 import dev.trimtab.config.ConfigResult;
 import dev.trimtab.config.Problem;
@@ -8,7 +13,6 @@ import dev.trimtab.controller.http.ApiPorts.ApiConfiguration;
 import dev.trimtab.operations.audit.AuditEntry;
 import dev.trimtab.store.Configurations;
 import dev.trimtab.store.Configurations.Revision;
-import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -58,22 +62,38 @@ final class ConfigRoutes {
 
     /** The configuration in force, and the newest revision, which may not be in force yet. */
     JsonObject inForce() {
-        JsonObject json = new JsonObject()
-                .put("from", ports.configurations().isPresent() ? "api" : "file")
-                .put(
-                        "digest",
-                        ports.view().get().map(view -> view.spec().digest()).orElse(null));
-        ports.edits().waiting().ifPresent(edit -> json.put("waiting", ApiJson.of(edit)));
-        ports.configurations()
-                .map(ApiConfiguration::kept)
-                .ifPresent(kept -> kept.damaged()
-                        .ifPresentOrElse(
-                                damaged -> json.put(
-                                        "newest", ApiJson.of(damaged.revision()).put("trouble", damaged.sentence())),
-                                () -> kept.newest()
-                                        .ifPresent(newest -> json.put(
-                                                "newest", ApiJson.of(newest).put("text", newest.text())))));
-        return json;
+        Optional<Configurations> kept = ports.configurations().map(ApiConfiguration::kept);
+        return ApiJson.of(new InForce(
+                kept.isPresent() ? "api" : "file",
+                ports.view().get().map(view -> view.spec().digest()),
+                ports.edits().waiting(),
+                kept.flatMap(Configurations::damaged)
+                        .map(FullRevision::damaged)
+                        .or(() -> kept.flatMap(Configurations::newest).map(FullRevision::of))));
+    }
+
+    record InForce(
+            @JsonProperty("from") String from,
+            @JsonProperty("digest") Optional<String> digest,
+
+            @JsonProperty("waiting") @JsonInclude(NON_ABSENT)
+            Optional<ConfigEdits.Waiting> waiting,
+
+            @JsonProperty("newest") @JsonInclude(NON_ABSENT) Optional<FullRevision> newest) {}
+
+    /** A revision with its text, or with the reason why the text cannot be read. */
+    @JsonInclude(NON_ABSENT)
+    record FullRevision(
+            @JsonUnwrapped Revision revision,
+            @JsonProperty("text") Optional<String> text,
+            @JsonProperty("trouble") Optional<String> trouble) {
+        static FullRevision of(Revision revision) {
+            return new FullRevision(revision, Optional.of(revision.text()), Optional.empty());
+        }
+
+        static FullRevision damaged(Configurations.Damaged damaged) {
+            return new FullRevision(damaged.revision(), Optional.empty(), Optional.of(damaged.sentence()));
+        }
     }
 
     /** The newest revisions, or with a cursor those before it. */
@@ -90,10 +110,8 @@ final class ConfigRoutes {
         List<Revision> found = StoreResponses.read(() -> kept().history(last, most));
         boolean more = page.limit().isPresent() && found.size() == most;
         List<Revision> shown = more ? found.subList(0, most - 1) : found;
-        JsonArray items = new JsonArray();
-        shown.forEach(one -> items.add(ApiJson.of(one)));
-        JsonObject json = new JsonObject().put("items", items);
-        return more ? json.put("next", Long.toString(shown.getLast().number())) : json;
+        Optional<String> next = more ? Optional.of(Long.toString(shown.getLast().number())) : Optional.empty();
+        return ApiJson.of(new ListPage.Part<>(shown, next));
     }
 
     /** One revision with its text. */
@@ -101,21 +119,39 @@ final class ConfigRoutes {
         Optional<Revision> found = id.matches("\\d{1,18}")
                 ? StoreResponses.read(() -> kept().revision(Long.parseLong(id)))
                 : Optional.empty();
-        return found.map(one -> ApiJson.of(one).put("text", one.text()))
+        return found.map(one -> ApiJson.of(FullRevision.of(one)))
                 .orElseThrow(() -> new ApiProblem(
                         ApiProblem.Code.NOT_FOUND, "this revision does not exist; the newest is " + kept().last()));
     }
 
-    private record ParsedRequest(Revision revision, List<Problem> warnings) {}
+    /** A new text of the configuration, to follow the expected revision. */
+    record Proposal(String text, String reason, long expectRevision) {
+        Proposal {
+            reason = reason.strip();
+        }
 
-    private ParsedRequest parse(JsonObject body, String actor) {
-        String text = body.getString("text");
+        static Proposal of(JsonObject body) {
+            return new Proposal(body.getString("text"), body.getString("reason"), body.getLong("expectRevision"));
+        }
+    }
+
+    record CheckedRevision(
+            @JsonUnwrapped Revision revision,
+            @JsonProperty("warnings") List<String> warnings) {
+        static CheckedRevision of(Revision revision, List<Problem> warnings) {
+            return new CheckedRevision(
+                    revision, warnings.stream().map(Problem::toString).toList());
+        }
+    }
+
+    CheckedRevision preview(Proposal proposal, String actor) {
+        String text = proposal.text();
         Configurations kept = kept();
         if (!kept.known()) {
             throw new ApiProblem(ApiProblem.Code.STORE_UNAVAILABLE, "the store has not been read yet");
         }
         long newest = kept.last();
-        if (body.getLong("expectRevision") != newest) {
+        if (proposal.expectRevision() != newest) {
             throw new ApiProblem(
                     ApiProblem.Code.PLAN_CHANGED,
                     "the newest revision is " + newest
@@ -136,8 +172,7 @@ final class ConfigRoutes {
             case ConfigResult.Bad bad -> throw refused(bad.problems());
         };
         Instant now = ports.clock().instant();
-        return new ParsedRequest(
-                new Revision(newest + 1, now, actor, body.getString("reason").strip(), text), warnings);
+        return CheckedRevision.of(new Revision(newest + 1, now, actor, proposal.reason(), text), warnings);
     }
 
     private ConfigResult read(String text) {
@@ -148,26 +183,21 @@ final class ConfigRoutes {
         return new ApiProblem(
                 ApiProblem.Code.VALIDATION_FAILED,
                 "the configuration has " + problems.size() + " problems; nothing was changed",
-                problems.stream()
+                new ApiProblem.Faults(problems.stream()
                         .map(problem -> new ApiProblem.Fault("/text", problem.toString()))
-                        .toList(),
-                new JsonObject());
-    }
-
-    JsonObject preview(JsonObject body, String actor) {
-        return result(parse(body, actor));
+                        .toList()));
     }
 
     /** @param key with a key, a request that was applied before gets the same answer instead of a conflict */
-    JsonObject apply(JsonObject body, String actor, Optional<IdempotencyKey> key) {
-        Optional<Revision> earlier = key.flatMap(any -> applied(body, actor));
+    CheckedRevision apply(Proposal proposal, String actor, Optional<IdempotencyKey> key) {
+        Optional<Revision> earlier = key.flatMap(any -> applied(proposal, actor));
         if (earlier.isPresent()) {
-            return result(new ParsedRequest(
+            return CheckedRevision.of(
                     earlier.get(),
-                    read(earlier.get().text()) instanceof ConfigResult.Good good ? good.warnings() : List.of()));
+                    read(earlier.get().text()) instanceof ConfigResult.Good good ? good.warnings() : List.of());
         }
-        ParsedRequest parsed = parse(body, actor);
-        Revision next = parsed.revision;
+        CheckedRevision checked = preview(proposal, actor);
+        Revision next = checked.revision;
         boolean taken = StoreResponses.write(() -> {
             ports.audit()
                     .append(new AuditEntry(
@@ -184,19 +214,19 @@ final class ConfigRoutes {
                     ApiProblem.Code.PLAN_CHANGED,
                     "another revision was stored meanwhile; read the newest one and" + " try again");
         }
-        return result(parsed);
+        return checked;
     }
 
     /** The revision that follows the expected one, if it is the one that this request asks for. */
-    private Optional<Revision> applied(JsonObject body, String actor) {
-        long expected = body.getLong("expectRevision");
+    private Optional<Revision> applied(Proposal proposal, String actor) {
+        long expected = proposal.expectRevision();
         if (expected >= kept().last()) {
             return Optional.empty();
         }
         return StoreResponses.read(() -> kept().revision(expected + 1))
                 .filter(next -> next.actor().equals(actor)
-                        && next.text().equals(body.getString("text"))
-                        && next.reason().equals(body.getString("reason").strip()));
+                        && next.text().equals(proposal.text())
+                        && next.reason().equals(proposal.reason()));
     }
 
     /** Shows the edit that would be accepted. */
@@ -236,11 +266,5 @@ final class ConfigRoutes {
                             + ConfigEdit.listed(waiting.losses()));
         }
         return waiting;
-    }
-
-    private static JsonObject result(ParsedRequest parsed) {
-        JsonArray warnings = new JsonArray();
-        parsed.warnings.forEach(warning -> warnings.add(warning.toString()));
-        return ApiJson.of(parsed.revision).put("warnings", warnings);
     }
 }

@@ -1,5 +1,9 @@
 package dev.trimtab.controller.http;
 
+import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_ABSENT;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.trimtab.core.event.PrintableText;
 import dev.trimtab.core.intervention.Intervention;
 import dev.trimtab.operations.drill.Drill;
@@ -8,7 +12,6 @@ import dev.trimtab.operations.drill.DrillFinding;
 import dev.trimtab.operations.drill.DrillFindings;
 import dev.trimtab.operations.drill.DrillRun;
 import dev.trimtab.sim.render.DrillPage;
-import dev.trimtab.sim.render.ResultJson;
 import io.vertx.core.json.JsonObject;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -27,26 +30,31 @@ final class DrillReports {
 
     private DrillReports() {}
 
+    /** What a report has beside the fields of its run. Only a real failover has interventions in force. */
+    @JsonInclude(NON_ABSENT)
+    record Appendix(
+            @JsonProperty("inForce") Optional<List<InForce>> inForce,
+            @JsonProperty("audit") Optional<DrillAudit> audit) {}
+
+    record InForce(
+            @JsonProperty("id") String id,
+            @JsonProperty("sentence") String sentence) {}
+
     static JsonObject json(DrillRun run, ApiPorts ports) {
-        JsonObject json = ApiJson.withAllNames(run);
-        return run.real()
-                ? json.mergeIn(new ApiJson()
-                        .put(
-                                "inForce",
-                                inForce(run, ports).stream()
-                                        .map(one -> new ApiJson()
-                                                .put("id", one.id())
-                                                .put("sentence", one.sentence())))
-                        .json())
-                : json;
+        return json(run, ports, Optional.empty());
+    }
+
+    private static JsonObject json(DrillRun run, ApiPorts ports, Optional<DrillAudit> audit) {
+        List<InForce> inForce = inForce(run, ports).stream()
+                .map(one -> new InForce(one.id(), one.sentence()))
+                .toList();
+        return ApiJson.withAllNames(run)
+                .mergeIn(ApiJson.of(new Appendix(run.real() ? Optional.of(inForce) : Optional.empty(), audit)));
     }
 
     /** With the audit entries of the run. Blocks. */
     static JsonObject withAudit(DrillRun run, ApiPorts ports) {
-        DrillAudit audit = DrillAudit.read(run, ports.audit()::select);
-        JsonObject shown = ApiJson.of(ResultJson.audit(audit.links(), audit.flaws()));
-        audit.incomplete().ifPresent(why -> shown.put("incomplete", why));
-        return json(run, ports).put("audit", shown);
+        return json(run, ports, Optional.of(DrillAudit.read(run, ports.audit()::select)));
     }
 
     /** Blocks. */

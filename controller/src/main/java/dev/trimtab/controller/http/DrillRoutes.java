@@ -1,5 +1,6 @@
 package dev.trimtab.controller.http;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.trimtab.core.event.Event;
 import dev.trimtab.core.name.SteeredName;
 import dev.trimtab.core.spec.DrillTemplate;
@@ -16,7 +17,6 @@ import dev.trimtab.operations.schedule.DrillCoverage;
 import dev.trimtab.operations.schedule.DrillTemplates;
 import dev.trimtab.sim.render.JsonOutput;
 import dev.trimtab.sim.shadow.ShadowDrill;
-import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.time.Instant;
@@ -54,9 +54,7 @@ final class DrillRoutes {
                         .toList(),
                 run -> ListPage.position(run.requestedAt(), run.id()),
                 Comparator.reverseOrder());
-        JsonArray items = new JsonArray();
-        part.items().forEach(run -> items.add(ApiJson.of(run)));
-        return part.head().put("items", items);
+        return ApiJson.of(part);
     }
 
     /** For each name, every kind of drill. */
@@ -70,13 +68,12 @@ final class DrillRoutes {
                         .toList(),
                 SteeredName::value,
                 Comparator.naturalOrder());
-        return part.head()
-                .put(
-                        "items",
-                        ApiJson.list(part.items().stream()
-                                .map(name -> new ApiJson().put("name", name).put("kinds", coverage.of(name)))
-                                .toList()));
+        return ApiJson.of(part.map(name -> new NameCoverage(name, coverage.of(name))));
     }
+
+    record NameCoverage(
+            @JsonProperty("name") SteeredName name,
+            @JsonProperty("kinds") List<DrillCoverage.Cell> kinds) {}
 
     DrillRun run(String id) {
         return ports.drills().runs().all().stream()
@@ -130,8 +127,7 @@ final class DrillRoutes {
             throw new ApiProblem(
                     ApiProblem.Code.CONFLICT,
                     "the drill cannot start: " + String.join("; ", preflight.objections()),
-                    List.of(),
-                    new JsonObject().put("objections", new JsonArray(preflight.objections())));
+                    new ApiProblem.Refusal(preflight.objections(), List.of()));
         }
         DrillRun run = shown(requested.from(preflight.before(), preflight.during()));
         audited(run.id() + " start", "start", run, run.actor(), run.drill().subject() + ": " + run.reason());

@@ -1,6 +1,10 @@
 package dev.trimtab.controller.http;
 
+import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_ABSENT;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.trimtab.controller.enrol.Enrolling;
 import dev.trimtab.controller.enrol.Enrolling.OwnGateway;
 import dev.trimtab.controller.enrol.EnrolmentTokens;
@@ -59,23 +63,39 @@ final class EnrolRoutes {
      *
      * @param network for the vantage's entry in the configuration; empty if that is not to be changed
      */
-    private record TokenRequest(
-            String vantage, String gateways, String reason, Instant until, RegionId region, Optional<Network> network) {
-        JsonObject json() {
-            return new JsonObject().put("vantage", vantage).put("until", until.toString());
-        }
-    }
+    record TokenRequest(
+            @JsonProperty("vantage") String vantage,
+            String gateways,
+            String reason,
+            @JsonProperty("until") Instant until,
+            RegionId region,
+            Optional<Network> network) {}
+
+    /** How the new machine recognises this controller. */
+    @JsonInclude(NON_ABSENT)
+    record Identity(
+            @JsonProperty("server") Optional<String> server,
+            @JsonProperty("pin") Optional<String> pin,
+            @JsonProperty("ca") String ca) {}
+
+    @JsonInclude(NON_ABSENT)
+    record Token(
+            @JsonUnwrapped TokenRequest request,
+            @JsonUnwrapped Identity identity,
+            @JsonProperty("secret") String secret,
+            @JsonProperty("gateways") String gateways,
+            @JsonProperty("note") Optional<String> note) {}
 
     /** Checks a request for a token without creating one. */
     JsonObject previewInvitation(JsonObject body) {
-        return parse(body, ports.clock().instant()).json();
+        return ApiJson.of(parse(body, ports.clock().instant()));
     }
 
     /** Creates a token. Its secret is only in this response. */
     JsonObject invite(JsonObject body, String actor) {
         Instant now = ports.clock().instant();
         TokenRequest wanted = parse(body, now);
-        JsonObject json = identity(wanted, now);
+        Identity identity = identity(wanted, now);
         VantageSpec entry = new VantageSpec(
                 new VantageId(wanted.vantage), wanted.region, wanted.network.orElse(EXAMPLE_NETWORK), Optional.empty());
         if (entries.lacks(entry)) {
@@ -96,21 +116,19 @@ final class EnrolRoutes {
                 .orElseThrow(() -> new ApiProblem(
                         ApiProblem.Code.CONFLICT,
                         "too many enrolment tokens were created in the last days: wait until some are forgotten"));
-        json.put("secret", secret).put("gateways", wanted.gateways);
-        note.ifPresent(sentence -> json.put("note", sentence));
-        return json;
+        return ApiJson.of(new Token(wanted, identity, secret, wanted.gateways, note));
     }
 
-    /** The answer's part by which the new machine recognises this controller. */
-    private JsonObject identity(TokenRequest wanted, Instant now) {
-        JsonObject json = wanted.json();
+    private Identity identity(TokenRequest wanted, Instant now) {
         Enrolling enrolling = enrolling();
         try {
-            if (enrolling.gateway().isPresent()) {
-                OwnGateway.Server server = enrolling.gateway().get().prepare(wanted.gateways, now);
-                json.put("server", server.address().toString()).put("pin", server.pin());
-            }
-            return json.put("ca", enrolling.issuer().fingerprint());
+            Optional<OwnGateway.Server> server = enrolling.gateway().isPresent()
+                    ? Optional.of(enrolling.gateway().get().prepare(wanted.gateways, now))
+                    : Optional.empty();
+            return new Identity(
+                    server.map(own -> own.address().toString()),
+                    server.map(OwnGateway.Server::pin),
+                    enrolling.issuer().fingerprint());
         } catch (IOException unusable) {
             throw new ApiProblem(
                     ApiProblem.Code.CONFLICT, "the gateway's certificate cannot be used: " + unusable.getMessage());

@@ -16,7 +16,6 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The event list and the event stream, which use the same ids. */
@@ -76,15 +75,11 @@ final class EventRoutes {
 
     /** Every type of event. */
     static JsonObject types() {
-        return new ApiJson()
-                .put(
-                        "items",
-                        Stream.of(Event.Type.values())
-                                .map(type -> new Described(type, type.severity().word(), type.meaning())))
-                .json();
+        return ApiJson.of(ListPage.Part.whole(List.of(Event.Type.values()))
+                .map(type -> new TypeDescription(type, type.severity().word(), type.meaning())));
     }
 
-    record Described(
+    record TypeDescription(
             @JsonProperty("type") Event.Type type,
             @JsonProperty("severity") String severity,
             @JsonProperty("meaning") String meaning) {}

@@ -37,7 +37,7 @@ final class EvidenceAnswers {
                         one.vantage() + " " + one.evidence().at() + " "
                                 + one.evidence().result().check()),
                 Comparator.reverseOrder());
-        return part.head().put("items", ApiJson.list(part.items()));
+        return ApiJson.of(part);
     }
 
     /** A sentence for operators: which vantage saw what, and which edge location answered. */

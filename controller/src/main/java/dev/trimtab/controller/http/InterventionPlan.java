@@ -20,8 +20,6 @@ import dev.trimtab.core.spec.Automation;
 import dev.trimtab.core.status.NameView;
 import dev.trimtab.core.status.RoundView;
 import dev.trimtab.operations.whatif.Destination;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -118,24 +116,27 @@ record InterventionPlan(
     }
 
     private void refuseHeld() {
-        JsonArray blockedBy = new JsonArray();
-        decisions.forEach((name, decision) -> decision.refusal()
-                .ifPresent(hold -> blockedBy.add(
-                        ApiJson.of(RuleResult.Ruling.of(Optional.of(hold))).put("name", name.value()))));
-        if (!intervention.changesShares() || blockedBy.isEmpty()) {
+        TreeMap<SteeredName, RuleResult> holds = new TreeMap<>();
+        decisions.forEach((name, decision) -> decision.refusal().ifPresent(hold -> holds.put(name, hold)));
+        if (!intervention.changesShares() || holds.isEmpty()) {
             return;
         }
-        JsonObject first = blockedBy.getJsonObject(0);
-        String otherwise = SafetyReview.overridable(first.getString("rule"))
+        RuleResult first = holds.firstEntry().getValue();
+        String otherwise = SafetyReview.overridable(first.rule())
                 ? "; or leave out this name"
                 : "; this rule cannot be overridden, but you can leave out this name";
         throw new ApiProblem(
                 ApiProblem.Code.SAFETY_RULE_BLOCKED,
-                first.getString("name") + " is blocked by rule " + first.getString("rule") + ": "
-                        + first.getString("reason")
-                        + "; lifted by: " + first.getString("lifts") + otherwise,
-                List.of(),
-                new JsonObject().put("blockedBy", blockedBy));
+                holds.firstKey() + " is blocked by rule " + first.rule() + ": " + first.reason() + "; lifted by: "
+                        + first.lifts() + otherwise,
+                new ApiProblem.Refusal(List.of(), blocked(holds)));
+    }
+
+    private static List<ApiProblem.BlockedName> blocked(SortedMap<SteeredName, RuleResult> holds) {
+        return holds.entrySet().stream()
+                .map(hold ->
+                        new ApiProblem.BlockedName(RuleResult.Ruling.of(Optional.of(hold.getValue())), hold.getKey()))
+                .toList();
     }
 
     /** Refuses a drain of the last usable edge, like a drill, and names the rule that the operator can override. */
@@ -143,20 +144,15 @@ record InterventionPlan(
         if (lastEdges.isEmpty()) {
             return;
         }
-        JsonArray objections = new JsonArray();
-        JsonArray blockedBy = new JsonArray();
-        lastEdges.forEach((name, hold) -> {
-            objections.add(name + ": " + hold.reason());
-            blockedBy.add(ApiJson.of(RuleResult.Ruling.of(Optional.of(hold))).put("name", name.value()));
-        });
+        List<String> objections = new ArrayList<>();
+        lastEdges.forEach((name, hold) -> objections.add(name + ": " + hold.reason()));
         RuleResult first = lastEdges.firstEntry().getValue();
         throw new ApiProblem(
                 ApiProblem.Code.CONFLICT,
-                "the drain cannot start: " + objections.getString(0)
+                "the drain cannot start: " + objections.getFirst()
                         + (objections.size() > 1 ? "; and " + (objections.size() - 1) + " more names" : "")
                         + "; lifted by: " + first.lifts(),
-                List.of(),
-                new JsonObject().put("objections", objections).put("blockedBy", blockedBy));
+                new ApiProblem.Refusal(objections, blocked(lastEdges)));
     }
 
     /** @throws ApiProblem when the plan has changed since the operator reviewed it */
@@ -167,12 +163,11 @@ record InterventionPlan(
                     ApiProblem.Code.PLAN_CHANGED,
                     "you have reviewed plan " + reviewed + ", but the plan is now " + digest
                             + "; review it again with a dry run",
-                    List.of(),
-                    new JsonObject().put("planDigest", digest));
+                    new ApiProblem.ChangedPlan(digest));
         }
     }
 
-    JsonObject json() {
+    PlanAnswer answer() {
         List<Change> names = new ArrayList<>();
         List<Warning> warnings = new ArrayList<>();
         List<Destination> destinations = new ArrayList<>();
@@ -202,13 +197,13 @@ record InterventionPlan(
                 held.add(Change.of(Objects.requireNonNull(round.names().get(name)), decision)));
         boolean freezes = intervention instanceof Intervention.Freeze
                 && !intervention.claim().ended();
-        return ApiJson.of(new PlanAnswer(
+        return new PlanAnswer(
                 allowed,
                 digest(),
                 names,
                 SentDestination.allOf(destinations, round.at()),
                 warnings,
-                freezes ? Optional.of(held) : Optional.empty()));
+                freezes ? Optional.of(held) : Optional.empty());
     }
 
     /** The shares that users get then: the published ones, if nothing is written. */

@@ -1,5 +1,6 @@
 package dev.trimtab.controller.http;
 
+import dev.trimtab.controller.http.InterventionAnswer.Preview;
 import dev.trimtab.controller.http.PlanAnswer.SentDestination;
 import dev.trimtab.controller.http.PlanAnswer.Warning;
 import dev.trimtab.core.event.Event;
@@ -11,9 +12,9 @@ import dev.trimtab.core.status.NameView;
 import dev.trimtab.core.status.RoundView;
 import dev.trimtab.operations.audit.AuditEntry;
 import dev.trimtab.operations.port.InterventionStore.Durability;
+import dev.trimtab.operations.port.ReplacedRecordStore.ReplacedRecords;
 import dev.trimtab.operations.whatif.Destination;
 import dev.trimtab.sim.render.JsonOutput;
-import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -24,6 +25,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * Starts, shows and ends drains, pins and freezes. They are stored, and the control loop carries them out. Methods
@@ -88,9 +90,7 @@ final class InterventionRoutes {
                         .toList(),
                 one -> ListPage.position(one.claim().since(), one.id()),
                 Comparator.naturalOrder());
-        JsonArray items = new JsonArray();
-        part.items().forEach(one -> items.add(shown(one)));
-        return part.head().put("items", items);
+        return ApiJson.of(part.map(this::shown));
     }
 
     /**
@@ -109,17 +109,15 @@ final class InterventionRoutes {
     }
 
     /** One intervention as in the list. */
-    JsonObject one(Kind kind, String id) {
+    InterventionAnswer one(Kind kind, String id) {
         return shown(known(kind, id));
     }
 
-    private JsonObject shown(Intervention one) {
-        return withState(one, ports.clock().instant(), ports.view().get().flatMap(RoundView::lease))
-                .put("durable", JsonOutput.word(ports.interventions().durability(one.id())));
-    }
-
-    private static JsonObject withState(Intervention intervention, Instant now, Optional<Leadership.Lease> lease) {
-        return ApiJson.of(intervention).put("state", state(intervention, now, lease));
+    private InterventionAnswer shown(Intervention one) {
+        return new InterventionAnswer(
+                one,
+                state(one, ports.clock().instant(), ports.view().get().flatMap(RoundView::lease)),
+                Optional.of(ports.interventions().durability(one.id())));
     }
 
     /** An active one waits while this controller does not lead. */
@@ -127,25 +125,17 @@ final class InterventionRoutes {
         return !intervention.activeAt(now) ? "ended" : lease.isPresent() ? "active" : "waiting-for-leader";
     }
 
-    /** @param shown the intervention as {@link #one} and the answers to changes have it */
-    static EntityTag tag(JsonObject shown) {
-        JsonObject stored = shown.copy();
-        stored.remove("plan");
-        Object state = stored.remove("state");
-        Object durable = stored.remove("durable");
-        return new EntityTag(EntityTag.of(stored).content(), state + ("local".equals(durable) ? "-local" : ""));
-    }
-
     /** Shows the effects of an intervention. */
     JsonObject preview(Kind kind, RequestSchema.Checked body, String actor) {
         ParsedRequest parsed = parse(kind, body, actor, Optional.empty());
-        JsonObject plan = parsed.plan.json().put("intervention", ApiJson.of(parsed.intervention()));
-        parsed.restored.ifPresent(name -> {
-            RecordRestoration.Result.Restored records = restorable(name);
-            plan.put("restored", ApiJson.list(records.records()));
-            withDestinations(plan, name, records);
-        });
-        return plan;
+        PlanAnswer plan = parsed.plan.answer();
+        Optional<List<ReplacedRecords>> restored = Optional.empty();
+        if (parsed.restored.isPresent()) {
+            RecordRestoration.Result.Restored earlier = restorable(parsed.restored.get());
+            plan = withDestinations(plan, parsed.restored.get(), earlier);
+            restored = Optional.of(earlier.records());
+        }
+        return ApiJson.of(new Preview(plan, parsed.intervention(), restored, Optional.empty()));
     }
 
     /** Starts an intervention, or shows the one that an earlier request with the same key has started. */
@@ -153,26 +143,27 @@ final class InterventionRoutes {
         Optional<Intervention> earlier = key.flatMap(one -> startedWith(kind, one));
         boolean restores = "restore".equals(body.valid().getString("scope"));
         if (earlier.isPresent() && !restores) {
-            return withPlan(earlier.get());
+            return ApiJson.of(withPlan(earlier.get()));
         }
         ParsedRequest parsed = parse(kind, body, actor, key);
-        return parsed.restored
+        return ApiJson.of(parsed.restored
                 .map(name -> restore(name, parsed, actor, key))
-                .orElseGet(() -> start(kind, parsed, actor, key));
+                .orElseGet(() -> start(kind, parsed, actor, key)));
     }
 
     /**
      * Releases a name, unless it is released already, and then puts its earlier records back. A repeated request
      * continues where the first one failed.
      */
-    private JsonObject restore(SteeredName name, ParsedRequest parsed, String actor, Optional<IdempotencyKey> key) {
+    private InterventionAnswer restore(
+            SteeredName name, ParsedRequest parsed, String actor, Optional<IdempotencyKey> key) {
         RecordRestoration.Result.Restored earlier = restorable(name);
-        JsonObject release = Interventions.at(
+        InterventionAnswer release = Interventions.at(
                         ports.clock().instant(), ports.interventions().forSteering())
                 .releaseOf(name)
                 .map(this::withPlan)
                 .orElseGet(() -> start(Kind.FREEZE, parsed, actor, key));
-        withDestinations(release.getJsonObject("plan"), name, earlier);
+        PlanAnswer plan = withDestinations(release.plan().orElseThrow(), name, earlier);
         AuditEntry entry = new AuditEntry(
                 "restore " + name + " " + UUID.randomUUID(),
                 ports.clock().instant(),
@@ -186,25 +177,25 @@ final class InterventionRoutes {
                 throw new ApiProblem(
                         ApiProblem.Code.CONFLICT,
                         name + " is released, so Trimtab writes nothing there any more, but " + refused.why());
-            case RecordRestoration.Result.Restored done -> release.put("restored", ApiJson.list(done.records()));
+            case RecordRestoration.Result.Restored done ->
+                release.withPlan(plan).withRestored(done.records());
         };
     }
 
     /** Replaces the destinations of the plan by those of the earlier records, which users get instead. */
-    private void withDestinations(JsonObject plan, SteeredName name, RecordRestoration.Result.Restored earlier) {
+    private PlanAnswer withDestinations(PlanAnswer plan, SteeredName name, RecordRestoration.Result.Restored earlier) {
         NameView view = ports.round().names().get(name);
         if (view == null) {
-            return;
+            return plan;
         }
         Instant now = ports.clock().instant();
         List<Destination> destinations = earlier.answers().stream()
                 .flatMap(records -> Destination.of(view, records).stream())
                 .distinct()
                 .toList();
-        plan.put("destinations", ApiJson.list(SentDestination.allOf(destinations, now)));
-        destinations.stream()
-                .filter(Destination::worse)
-                .forEach(to -> plan.getJsonArray("warnings").add(ApiJson.of(Warning.failing(to, now))));
+        return plan.withDestinations(SentDestination.allOf(destinations, now))
+                .withMoreWarnings(
+                        destinations.stream().filter(Destination::worse).map(to -> Warning.failing(to, now)));
     }
 
     /** @throws ApiProblem when the records cannot be put back */
@@ -216,10 +207,10 @@ final class InterventionRoutes {
         };
     }
 
-    private JsonObject start(Kind kind, ParsedRequest parsed, String actor, Optional<IdempotencyKey> key) {
+    private InterventionAnswer start(Kind kind, ParsedRequest parsed, String actor, Optional<IdempotencyKey> key) {
         parsed.plan.requireAllowed();
         parsed.expectPlanDigest.ifPresent(parsed.plan::requireDigest);
-        JsonObject plan = parsed.plan.json();
+        PlanAnswer plan = parsed.plan.answer();
         Durability durability = StoreResponses.write(() -> store(kind, parsed));
         if (key.isPresent()) {
             // Another controller may have stored it a moment ago, or it ended so long ago that it is no longer listed.
@@ -230,12 +221,11 @@ final class InterventionRoutes {
         }
         record(kind.started, parsed.intervention(), "started", actor);
         ports.wake().run();
-        return withState(
-                        parsed.intervention(),
-                        ports.clock().instant(),
-                        parsed.plan.round().lease())
-                .put("durable", JsonOutput.word(durability))
-                .put("plan", plan);
+        String state = state(
+                parsed.intervention(),
+                ports.clock().instant(),
+                parsed.plan.round().lease());
+        return new InterventionAnswer(parsed.intervention(), state, Optional.of(durability)).withPlan(plan);
     }
 
     private Optional<Intervention> startedWith(Kind kind, IdempotencyKey key) {
@@ -243,16 +233,10 @@ final class InterventionRoutes {
     }
 
     /** The intervention with its effects as they are now. */
-    private JsonObject withPlan(Intervention known) {
+    private InterventionAnswer withPlan(Intervention known) {
+        List<Intervention> all = ports.interventions().forSteering();
         return shown(known)
-                .put(
-                        "plan",
-                        InterventionPlan.of(
-                                        known,
-                                        ports.round(),
-                                        ports.interventions().forSteering(),
-                                        ports)
-                                .json());
+                .withPlan(InterventionPlan.of(known, ports.round(), all, ports).answer());
     }
 
     /**
@@ -288,31 +272,29 @@ final class InterventionRoutes {
     JsonObject previewEnd(Kind kind, String id, Predicate<EntityTag> expected) {
         Instant now = ports.clock().instant();
         Intervention ended = inForce(kind, id, expected, now).endedAt(now);
-        JsonObject plan = preview(ended);
+        PlanAnswer plan = planWith(ended);
+        Optional<List<RecordEdits.Edit>> edits = Optional.empty();
         if (ended instanceof Intervention.Freeze freeze && freeze.stopsWrites()) {
             List<SteeredName> names = freeze.name()
                     .map(List::of)
                     .orElseGet(() -> ports.round().names().keySet().stream()
                             .limit(COMPARED_MAX)
                             .toList());
-            plan.put("edits", ApiJson.list(ports.edited().of(names)));
+            edits = Optional.of(ports.edited().of(names));
             int further = ports.round().names().size() - names.size();
             if (freeze.name().isEmpty() && further > 0) {
-                plan.getJsonArray("warnings")
-                        .add(ApiJson.of(new Warning(
-                                "not-compared",
-                                "*",
-                                "the present records of " + further + " more names were not read")));
+                plan = plan.withMoreWarnings(Stream.of(new Warning(
+                        "not-compared", "*", "the present records of " + further + " more names were not read")));
             }
         }
-        return plan;
+        return ApiJson.of(new Preview(plan, ended, Optional.empty(), edits));
     }
 
-    private JsonObject preview(Intervention changed) {
+    private PlanAnswer planWith(Intervention changed) {
         List<Intervention> all = new ArrayList<>(ports.interventions().forSteering());
         all.removeIf(one -> one.id().equals(changed.id()));
         all.add(changed);
-        return InterventionPlan.of(changed, ports.round(), all, ports).json().put("intervention", ApiJson.of(changed));
+        return InterventionPlan.of(changed, ports.round(), all, ports).answer();
     }
 
     /** @param expected the condition that the client has for the intervention */
@@ -323,14 +305,15 @@ final class InterventionRoutes {
         Intervention ended = change(kind, known, entry(kind, "end", known, actor), expected, one -> one.endedAt(now));
         record(kind.ended, ended, "ended by " + actor, actor);
         ports.wake().run();
-        return ApiJson.of(ended).put("state", "ended");
+        return ApiJson.of(new InterventionAnswer(ended, "ended", Optional.empty()));
     }
 
     /** Shows the effects of extending an intervention. */
     JsonObject previewExtension(Kind kind, String id, JsonObject body, Predicate<EntityTag> expected) {
         Instant now = ports.clock().instant();
         Intervention known = inForce(kind, id, expected, now);
-        return preview(known.extendedTo(laterEnd(kind, known, body, now)));
+        Intervention extended = known.extendedTo(laterEnd(kind, known, body, now));
+        return ApiJson.of(new Preview(planWith(extended), extended, Optional.empty(), Optional.empty()));
     }
 
     /** Lets an intervention last until a later time. */
@@ -353,7 +336,7 @@ final class InterventionRoutes {
                 one -> one.extendedTo(until));
         record(kind.extended, extended, "extended by " + actor, actor);
         ports.wake().run();
-        return shown(extended);
+        return ApiJson.of(shown(extended));
     }
 
     private static Instant laterEnd(Kind kind, Intervention known, JsonObject body, Instant now) {
@@ -377,7 +360,7 @@ final class InterventionRoutes {
     }
 
     private static void requireExpected(Kind kind, Intervention known, Predicate<EntityTag> expected) {
-        if (!expected.test(tag(ApiJson.of(known)))) {
+        if (!expected.test(InterventionAnswer.storedTag(known))) {
             throw new ApiProblem(
                     ApiProblem.Code.PRECONDITION_FAILED,
                     kind.word() + " " + known.id() + " has changed since you read it: GET "
@@ -403,7 +386,7 @@ final class InterventionRoutes {
                     return ports.interventions()
                             .change(
                                     known.id(),
-                                    one -> one.activeAt(now) && expected.test(tag(ApiJson.of(one)))
+                                    one -> one.activeAt(now) && expected.test(InterventionAnswer.storedTag(one))
                                             ? Optional.of(change.apply(one))
                                             : Optional.empty());
                 })

@@ -1,6 +1,10 @@
 package dev.trimtab.controller.http;
 
-import io.vertx.core.json.JsonObject;
+import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_ABSENT;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import io.vertx.ext.web.RoutingContext;
 import java.time.Instant;
 import java.util.Comparator;
@@ -46,12 +50,16 @@ record ListPage(Optional<Integer> limit, Optional<String> cursor) {
      *
      * @param next the cursor for the next request; empty at the end of the list
      */
-    record Part<T>(List<T> items, Optional<String> next) {
-        /** Without {@code next} at the end of the list, as before there were parts. */
-        JsonObject head() {
-            JsonObject head = new JsonObject();
-            next.ifPresent(position -> head.put("next", position));
-            return head;
+    @JsonPropertyOrder("next")
+    record Part<T>(
+            @JsonProperty("items") List<T> items,
+            @JsonProperty("next") @JsonInclude(NON_ABSENT) Optional<String> next) {
+        static <T> Part<T> whole(List<T> items) {
+            return new Part<>(items, Optional.empty());
+        }
+
+        <R> Part<R> map(Function<T, R> form) {
+            return new Part<>(items.stream().map(form).toList(), next);
         }
     }
 }

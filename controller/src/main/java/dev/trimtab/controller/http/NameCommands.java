@@ -1,8 +1,12 @@
 package dev.trimtab.controller.http;
 
+import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_ABSENT;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.trimtab.controller.http.PlanAnswer.SentDestination;
 import dev.trimtab.controller.http.PlanAnswer.Warning;
+import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.SteeredName;
 import dev.trimtab.core.name.TargetId;
 import dev.trimtab.core.plan.Plan;
@@ -10,7 +14,6 @@ import dev.trimtab.core.status.NameView;
 import dev.trimtab.link.message.ProbeRequest;
 import dev.trimtab.operations.audit.AuditEntry;
 import dev.trimtab.operations.whatif.Destination;
-import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Instant;
 import java.util.List;
@@ -44,11 +47,15 @@ final class NameCommands {
 
     private static JsonObject approved(SteeredName name, String digest, PlanApproval.Result result) {
         return switch (result) {
-            case PlanApproval.Result.Approved approved ->
-                new JsonObject().put("name", name.value()).put("digest", digest).put("state", "approved");
+            case PlanApproval.Result.Approved approved -> ApiJson.of(new Approval(name, digest, "approved"));
             case PlanApproval.Result.Stale stale -> throw new ApiProblem(ApiProblem.Code.PLAN_CHANGED, stale.why());
         };
     }
+
+    record Approval(
+            @JsonProperty("name") SteeredName name,
+            @JsonProperty("digest") String digest,
+            @JsonProperty("state") String state) {}
 
     /** Shows which targets {@link #requestProbe} would have probed. */
     JsonObject previewProbe(NameView name, JsonObject body) {
@@ -69,11 +76,13 @@ final class NameCommands {
     }
 
     private static JsonObject requested(SteeredName name, List<TargetId> targets) {
-        return new ApiJson()
-                .put("name", name)
-                .put("asked", targets.stream().map(TargetId::cdn))
-                .json();
+        return ApiJson.of(
+                new RequestedProbes(name, targets.stream().map(TargetId::cdn).toList()));
     }
+
+    record RequestedProbes(
+            @JsonProperty("name") SteeredName name,
+            @JsonProperty("asked") List<CdnId> asked) {}
 
     /** Asks every vantage to probe these targets now and to send the evidence. Decisions do not use it. */
     JsonObject requestProbe(NameView name, JsonObject body, String actor) {
@@ -101,14 +110,14 @@ final class NameCommands {
      */
     JsonObject previewAdoption(SteeredName name, JsonObject body, String actor) {
         Optional<String> confirmed = Optional.ofNullable(body.getString("digest"));
-        JsonObject proposed = adoptionResult(name, Optional.empty(), actor);
-        String now = proposed.getString("digest");
+        Adoption proposed = adoptionResult(name, Optional.empty(), actor);
+        String now = proposed.digest().orElse("");
         if (confirmed.isPresent() && !confirmed.get().equals(now)) {
             throw new ApiProblem(
                     ApiProblem.Code.CONFLICT,
                     "the records have changed since you confirmed them: their digest is" + " now " + now);
         }
-        return proposed;
+        return ApiJson.of(proposed);
     }
 
     /** Replaces foreign records. Without a digest, only shows what would be replaced. */
@@ -116,19 +125,21 @@ final class NameCommands {
         Optional<String> confirmed = Optional.ofNullable(body.getString("digest"));
         confirmed.ifPresent(digest ->
                 audit(actor, "adopt", name, "foreign records of " + name + " are replaced, digest " + digest));
-        return adoptionResult(name, confirmed, actor);
+        return ApiJson.of(adoptionResult(name, confirmed, actor));
     }
 
-    private JsonObject adoptionResult(SteeredName name, Optional<String> confirmed, String actor) {
+    private Adoption adoptionResult(SteeredName name, Optional<String> confirmed, String actor) {
         return switch (StoreResponses.write(() -> ports.adopting().adopt(name, confirmed, actor))) {
             case RecordAdoption.Result.Proposed proposed ->
-                adoption(name, "proposed", proposed.plan(), proposed.foreign()).put("digest", proposed.digest());
-            case RecordAdoption.Result.Adopted adopted -> adoption(name, "adopted", adopted.plan(), adopted.foreign());
+                adoption(name, "proposed", proposed.plan(), proposed.foreign(), Optional.of(proposed.digest()));
+            case RecordAdoption.Result.Adopted adopted ->
+                adoption(name, "adopted", adopted.plan(), adopted.foreign(), Optional.empty());
             case RecordAdoption.Result.Refused refused -> throw new ApiProblem(ApiProblem.Code.CONFLICT, refused.why());
         };
     }
 
-    private JsonObject adoption(SteeredName name, String state, Plan plan, List<RecordAdoption.Foreign> foreign) {
+    private Adoption adoption(
+            SteeredName name, String state, Plan plan, List<RecordAdoption.Foreign> foreign, Optional<String> digest) {
         NameView view = ports.round().names().get(name);
         List<Destination> destinations = view == null ? List.of() : Destination.of(view, plan);
         Instant now = ports.clock().instant();
@@ -137,7 +148,7 @@ final class NameCommands {
                 .filter(Destination::fails)
                 .map(to -> Warning.failing(to, now))
                 .toList();
-        return ApiJson.of(new Adoption(name, state, foreign, SentDestination.allOf(destinations, now), warnings));
+        return new Adoption(name, state, foreign, SentDestination.allOf(destinations, now), warnings, digest);
     }
 
     record Adoption(
@@ -145,14 +156,18 @@ final class NameCommands {
             @JsonProperty("state") String state,
             @JsonProperty("foreign") List<RecordAdoption.Foreign> foreign,
             @JsonProperty("destinations") List<SentDestination> destinations,
-            @JsonProperty("warnings") List<Warning> warnings) {}
+            @JsonProperty("warnings") List<Warning> warnings,
+            @JsonProperty("digest") @JsonInclude(NON_ABSENT) Optional<String> digest) {}
+
+    record Removal(
+            @JsonProperty("name") SteeredName name,
+            @JsonProperty("removed") List<String> removed) {}
 
     /** A confirmed request to retire a name. */
     private record Retired(SteeredName name, List<String> records) {
         JsonObject answer(Retirement.Result result) {
             return switch (result) {
-                case Retirement.Result.Retired retired ->
-                    new JsonObject().put("name", name.value()).put("removed", new JsonArray(retired.removed()));
+                case Retirement.Result.Retired retired -> ApiJson.of(new Removal(name, retired.removed()));
                 case Retirement.Result.Refused refused -> throw new ApiProblem(ApiProblem.Code.CONFLICT, refused.why());
             };
         }

@@ -1,9 +1,10 @@
 package dev.trimtab.controller.http;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.trimtab.operations.audit.AuditEntry;
-import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Instant;
+import java.util.List;
 import java.util.UUID;
 
 /** Tries the notifications. Methods block. */
@@ -16,15 +17,15 @@ final class NotificationRoutes {
 
     /** Shows which services would get the test notification. */
     JsonObject preview() {
-        JsonArray services = new JsonArray();
-        ports.notifications().services().forEach(service -> services.add(new JsonObject().put("service", service)));
+        List<Service> services =
+                ports.notifications().services().stream().map(Service::new).toList();
         if (services.isEmpty()) {
             throw new ApiProblem(
                     ApiProblem.Code.CONFLICT,
                     "this controller has no receiver of notifications: set TRIMTAB_NOTIFY_… as docs/notifications.md"
                             + " shows, and restart it");
         }
-        return new JsonObject().put("services", services);
+        return ApiJson.of(new Services<>(services));
     }
 
     JsonObject test(String actor) {
@@ -39,6 +40,10 @@ final class NotificationRoutes {
                         "notifications.test",
                         "notifications",
                         "sent a test notification to every receiver")));
-        return new ApiJson().put("services", ports.notifications().test(actor)).json();
+        return ApiJson.of(new Services<>(ports.notifications().test(actor)));
     }
+
+    record Services<T>(@JsonProperty("services") List<T> services) {}
+
+    record Service(@JsonProperty("service") String service) {}
 }

@@ -1,5 +1,9 @@
 package dev.trimtab.controller.http;
 
+import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_ABSENT;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.trimtab.core.health.Verdict;
 import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.SteeredName;
@@ -98,9 +102,8 @@ final class OverviewRoutes {
                                     .toList();
                             ListPage.Part<Map.Entry<String, NameView>> part =
                                     page.of(selected, Map.Entry::getKey, Comparator.naturalOrder());
-                            JsonObject head = part.head()
-                                    .put("matching", selected.size())
-                                    .put("sentence", sentence(survey, selected));
+                            JsonObject head =
+                                    ApiJson.of(new ListHead(part.next(), selected.size(), sentence(survey, selected)));
                             return () -> send(
                                     request,
                                     survey,
@@ -112,6 +115,12 @@ final class OverviewRoutes {
                 .onSuccess(Runnable::run)
                 .onFailure(request::fail);
     }
+
+    /** The fields before the streamed names. */
+    record ListHead(
+            @JsonProperty("next") @JsonInclude(NON_ABSENT) Optional<String> next,
+            @JsonProperty("matching") int matching,
+            @JsonProperty("sentence") String sentence) {}
 
     private String sentence(Survey survey, List<Map.Entry<String, NameView>> selected) {
         if (selected.size() == survey.byUrgency.size()) {

@@ -17,6 +17,7 @@ import dev.trimtab.operations.whatif.Destination;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * What an operator's change does, in the answer to the request or to its dry run.
@@ -30,6 +31,15 @@ record PlanAnswer(
         @JsonProperty("destinations") List<SentDestination> destinations,
         @JsonProperty("warnings") List<Warning> warnings,
         @JsonProperty("heldBack") @JsonInclude(NON_ABSENT) Optional<List<Change>> heldBack) {
+
+    PlanAnswer withDestinations(List<SentDestination> others) {
+        return new PlanAnswer(allowed, planDigest, names, others, warnings, heldBack);
+    }
+
+    PlanAnswer withMoreWarnings(Stream<Warning> more) {
+        List<Warning> all = Stream.concat(warnings.stream(), more).toList();
+        return new PlanAnswer(allowed, planDigest, names, destinations, all, heldBack);
+    }
 
     /** From the published shares to those that a decision wants. */
     record Change(

@@ -1,5 +1,9 @@
 package dev.trimtab.controller.http;
 
+import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_ABSENT;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.trimtab.controller.signin.Session;
 import dev.trimtab.controller.signin.SignIn;
 import dev.trimtab.controller.signin.SignInLinks;
@@ -9,8 +13,11 @@ import dev.trimtab.result.ApiFailure;
 import dev.trimtab.result.Result;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.RoutingContext;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /** The operations with which people sign in and out. */
@@ -27,11 +34,14 @@ final class SignInRoutes {
         ApiExchange.json(
                 request,
                 200,
-                new ApiJson()
-                        .putIfPresent("singleSignOn", signIn.singleSignOn().provider())
-                        .put("emergency", signIn.emergency().available())
-                        .json());
+                ApiJson.of(new Ways(
+                        signIn.singleSignOn().provider(), signIn.emergency().available())));
     }
+
+    @JsonInclude(NON_ABSENT)
+    record Ways(
+            @JsonProperty("singleSignOn") Optional<SingleSignOn.Provider> singleSignOn,
+            @JsonProperty("emergency") boolean emergency) {}
 
     void redirect(RoutingContext request) {
         SingleSignOn.Redirect redirect =
@@ -79,7 +89,7 @@ final class SignInRoutes {
         Session session = granted(result);
         Access.Identity identity = access.identity(session)
                 .orElseThrow(() -> new ApiProblem(ApiProblem.Code.SIGN_IN_REFUSED, Access.SESSION_ENDED));
-        ApiExchange.json(request, 201, json(identity).put("token", signIn.token(session)));
+        ApiExchange.json(request, 201, json(identity, Optional.of(signIn.token(session))));
     }
 
     private static <T> T granted(Result<T> result) {
@@ -97,29 +107,35 @@ final class SignInRoutes {
     }
 
     void session(RoutingContext request) {
-        ApiExchange.json(request, 200, json(Access.identity(request)));
+        ApiExchange.json(request, 200, json(Access.identity(request), Optional.empty()));
     }
 
-    private static JsonObject json(Access.Identity identity) {
+    private static JsonObject json(Access.Identity identity, Optional<String> token) {
         Caller caller = identity.caller();
-        return new ApiJson()
-                .put("name", caller.name())
-                .put(
-                        "via",
-                        identity.session().map(session -> session.via().word()).orElse("token"))
-                .put(
-                        "roles",
-                        caller.grants().stream()
-                                .map(grant -> grant.role().word())
-                                .distinct())
-                .put(
-                        "permissions",
-                        Arrays.stream(Caller.Permission.values())
-                                .filter(caller::may)
-                                .map(Caller.Permission::word))
-                .putIfPresent("until", identity.end())
-                .json();
+        return ApiJson.of(new SignedIn(
+                caller.name(),
+                identity.session().map(session -> session.via().word()).orElse("token"),
+                caller.grants().stream()
+                        .map(grant -> grant.role().word())
+                        .distinct()
+                        .toList(),
+                Arrays.stream(Caller.Permission.values())
+                        .filter(caller::may)
+                        .map(Caller.Permission::word)
+                        .toList(),
+                identity.end(),
+                token));
     }
+
+    /** Who the caller is. Only a new session has its token. */
+    @JsonInclude(NON_ABSENT)
+    record SignedIn(
+            @JsonProperty("name") String name,
+            @JsonProperty("via") String via,
+            @JsonProperty("roles") List<String> roles,
+            @JsonProperty("permissions") List<String> permissions,
+            @JsonProperty("until") Optional<Instant> until,
+            @JsonProperty("token") Optional<String> token) {}
 
     /** Blocks. */
     void signOut(RoutingContext request) {

@@ -1,5 +1,9 @@
 package dev.trimtab.controller.http;
 
+import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_ABSENT;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.trimtab.controller.http.TimelineItem.Kind;
 import dev.trimtab.controller.http.TimelineItem.Position;
 import dev.trimtab.controller.journal.EventJournal;
@@ -198,15 +202,13 @@ final class TimelineRoutes {
                         .filter(any -> !more)
                         .map(at -> "The search stopped at " + Times.of(at, now) + "; the next page goes on from there.")
                         .orElse("");
-        return new ApiJson()
-                .put("items", items.stream().limit(query.limit))
-                .putIfPresent(
-                        "next",
-                        (more
-                                        ? Optional.of(items.getLast().position())
-                                        : stoppedAt.map(at -> Position.last(at.minusMillis(1))))
-                                .map(Position::toString))
-                .put("sentence", sentence)
-                .json();
+        Optional<Position> next =
+                more ? Optional.of(items.getLast().position()) : stoppedAt.map(at -> Position.last(at.minusMillis(1)));
+        return ApiJson.of(new Page(items.stream().limit(query.limit).toList(), next.map(Position::toString), sentence));
     }
+
+    record Page(
+            @JsonProperty("items") List<TimelineItem> items,
+            @JsonProperty("next") @JsonInclude(NON_ABSENT) Optional<String> next,
+            @JsonProperty("sentence") String sentence) {}
 }

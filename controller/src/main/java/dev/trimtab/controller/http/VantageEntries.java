@@ -5,7 +5,6 @@ import dev.trimtab.core.name.VantageId;
 import dev.trimtab.core.spec.VantageSpec;
 import dev.trimtab.link.message.KeyPem;
 import dev.trimtab.store.Configurations.Revision;
-import io.vertx.core.json.JsonObject;
 import java.util.Optional;
 
 /**
@@ -39,17 +38,13 @@ final class VantageEntries {
             case VantageEdit.Result.Present present -> Optional.empty();
             case VantageEdit.Result.Refused refused ->
                 throw new ApiProblem(ApiProblem.Code.VALIDATION_FAILED, refused.why());
-            case VantageEdit.Result.Edited edited ->
-                Optional.of("Revision "
-                        + configs.apply(
-                                        new JsonObject()
-                                                .put("text", edited.text())
-                                                .put("reason", "vantage " + added.id() + " joins")
-                                                .put("expectRevision", current.number()),
-                                        actor,
-                                        Optional.empty())
-                                .getString("id")
-                        + " of the configuration has vantage " + added.id() + ".");
+            case VantageEdit.Result.Edited edited -> {
+                var proposal =
+                        new ConfigRoutes.Proposal(edited.text(), "vantage " + added.id() + " joins", current.number());
+                Revision next = configs.apply(proposal, actor, Optional.empty()).revision();
+                yield Optional.of(
+                        "Revision " + next.number() + " of the configuration has vantage " + added.id() + ".");
+            }
         };
     }
 

@@ -1,8 +1,11 @@
 package dev.trimtab.controller.http;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.trimtab.config.ConfigResult;
 import dev.trimtab.config.SpecReader;
 import dev.trimtab.config.WeightEdit;
+import dev.trimtab.controller.http.ConfigRoutes.CheckedRevision;
+import dev.trimtab.controller.http.ConfigRoutes.Proposal;
 import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.name.SteeredName;
@@ -10,10 +13,11 @@ import dev.trimtab.core.spec.NameSpec;
 import dev.trimtab.core.status.NameView;
 import dev.trimtab.operations.whatif.DryRun;
 import dev.trimtab.store.Configurations.Revision;
-import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
@@ -46,8 +50,12 @@ final class WeightRoutes {
         }
     }
 
-    /** The change as a new text of the configuration. */
-    private record Prepared(JsonObject revision, boolean changes, JsonObject shown) {}
+    record Answer(
+            @JsonProperty("name") SteeredName name,
+            @JsonProperty("weights") JsonObject weights,
+            @JsonProperty("revision") String revision,
+            @JsonProperty("warnings") List<String> warnings,
+            @JsonProperty("change") PlanAnswer.Change change) {}
 
     /** The tag of what is configured, and of the state that a controller adds to it. */
     static EntityTag tag(NameView name, JsonObject shown) {
@@ -71,24 +79,15 @@ final class WeightRoutes {
     }
 
     JsonObject preview(NameView name, JsonObject body, String actor, Predicate<EntityTag> expected) {
-        Prepared prepared = prepare(name, body, expected);
-        return prepared.changes ? shown(prepared, configs.preview(prepared.revision, actor)) : prepared.shown;
+        return answer(name, body, expected, proposal -> configs.preview(proposal, actor));
     }
 
     JsonObject change(NameView name, JsonObject body, String actor, Predicate<EntityTag> expected) {
-        Prepared prepared = prepare(name, body, expected);
-        return prepared.changes
-                ? shown(prepared, configs.apply(prepared.revision, actor, Optional.empty()))
-                : prepared.shown;
+        return answer(name, body, expected, proposal -> configs.apply(proposal, actor, Optional.empty()));
     }
 
-    private static JsonObject shown(Prepared prepared, JsonObject revision) {
-        return prepared.shown
-                .put("revision", revision.getString("id"))
-                .put("warnings", revision.getJsonArray("warnings"));
-    }
-
-    private Prepared prepare(NameView name, JsonObject body, Predicate<EntityTag> expected) {
+    private JsonObject answer(
+            NameView name, JsonObject body, Predicate<EntityTag> expected, Function<Proposal, CheckedRevision> submit) {
         Change change = Change.parse(body);
         SteeredName id = name.spec().name();
         if (ports.configurations().isEmpty()) {
@@ -105,22 +104,15 @@ final class WeightRoutes {
             throw new ApiProblem(ApiProblem.Code.CONFLICT, id + " is no longer in the newest configuration");
         }
         requireExpected(current, id, expected);
-        JsonObject revision = new JsonObject()
-                .put("text", edit.text())
-                .put("reason", "weights of " + id.withoutDot() + ": " + change.reason)
-                .put("expectRevision", current.number());
-        JsonObject shown = new JsonObject()
-                .put("name", id.value())
-                .put("weights", configured(next))
-                .put("revision", Long.toString(current.number()))
-                .put("warnings", new JsonArray())
-                .put(
-                        "change",
-                        ApiJson.of(PlanAnswer.Change.of(
-                                name,
-                                DryRun.reconfigured(
-                                        name, next, ports.round(), ports.clock().instant()))));
-        return new Prepared(revision, !edit.text().equals(current.text()), shown);
+        PlanAnswer.Change effect = PlanAnswer.Change.of(
+                name,
+                DryRun.reconfigured(name, next, ports.round(), ports.clock().instant()));
+        String reason = "weights of " + id.withoutDot() + ": " + change.reason;
+        CheckedRevision result = edit.text().equals(current.text())
+                ? new CheckedRevision(current, List.of())
+                : submit.apply(new Proposal(edit.text(), reason, current.number()));
+        return ApiJson.of(
+                new Answer(id, configured(next), Long.toString(result.revision().number()), result.warnings(), effect));
     }
 
     /** Compares with the newest revision, which may not be in force yet. */

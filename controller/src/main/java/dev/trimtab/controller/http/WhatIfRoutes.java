@@ -65,9 +65,7 @@ final class WhatIfRoutes {
                                 note))
                 .timeout(WAIT_MILLIS, TimeUnit.MILLISECONDS)
                 .recover(failed -> failed instanceof TimeoutException
-                        ? Future.succeededFuture(
-                                json(round, List.of(), "The answer is being calculated; ask again in a few seconds.")
-                                        .put("pending", true))
+                        ? Future.succeededFuture(ApiJson.of(Answer.pendingAt(round.at())))
                         : Future.failedFuture(failed))
                 .onSuccess(json -> ApiExchange.json(request, 200, json))
                 .onFailure(request::fail);
@@ -88,13 +86,21 @@ final class WhatIfRoutes {
 
     private static JsonObject json(RoundView round, List<FailureForecast> all, String sentence) {
         return ApiJson.of(
-                new Answer(round.at(), sentence, all.stream().map(Item::of).toList()));
+                new Answer(round.at(), sentence, all.stream().map(Item::of).toList(), Optional.empty()));
     }
 
     record Answer(
             @JsonProperty("asOf") Instant asOf,
             @JsonProperty("sentence") String sentence,
-            @JsonProperty("items") List<Item> items) {}
+            @JsonProperty("items") List<Item> items,
+
+            @JsonProperty("pending") @JsonInclude(NON_ABSENT)
+            Optional<Boolean> pending) {
+        static Answer pendingAt(Instant asOf) {
+            return new Answer(
+                    asOf, "The answer is being calculated; ask again in a few seconds.", List.of(), Optional.of(true));
+        }
+    }
 
     record Item(
             @JsonUnwrapped FailureForecast forecast,

@@ -39,7 +39,7 @@ class InterventionPlanTest {
 
         InterventionPlan plan = drain(A);
 
-        assertThat(plan.json().getBoolean("allowed")).isTrue();
+        assertThat(plan.answer().allowed()).isTrue();
         plan.requireAllowed();
     }
 
@@ -50,7 +50,7 @@ class InterventionPlanTest {
 
         InterventionPlan plan = drain(B);
 
-        assertThat(plan.json().getBoolean("allowed")).isFalse();
+        assertThat(plan.answer().allowed()).isFalse();
         assertThatThrownBy(plan::requireAllowed).hasMessageContaining("live-edge");
     }
 
@@ -74,8 +74,8 @@ class InterventionPlanTest {
 
         assertThatThrownBy(pin(A)::requireAllowed).hasMessageContaining("live-edge");
         assertThatThrownBy(drain(B)::requireAllowed).hasMessageContaining("live-edge");
-        assertThat(pin(B).json().getBoolean("allowed")).isTrue();
-        assertThat(drain(A).json().getBoolean("allowed")).isTrue();
+        assertThat(pin(B).answer().allowed()).isTrue();
+        assertThat(drain(A).answer().allowed()).isTrue();
     }
 
     @Test

@@ -41,12 +41,12 @@ class RemedyRequestTest {
     @Test
     void method_and_path_come_from_the_contract() {
         assertThat(Stream.of(new Remedy.AbortDrill("run-1", ""), new Remedy.Pin(WWW, EDGE, Optional.empty(), ""))
-                        .map(remedy -> RemedyRequest.of(remedy).orElseThrow())
+                        .map(ApiJson::of)
                         .map(request -> request.getString("method") + " " + request.getString("path")))
                 .containsExactly("POST /v1/drill-runs/run-1/abort", "POST /v1/pins");
     }
 
     private static JsonObject body(Remedy remedy) {
-        return RemedyRequest.of(remedy).orElseThrow().getJsonObject("body");
+        return ApiJson.of(remedy).getJsonObject("body");
     }
 }

@@ -1,5 +1,9 @@
 package dev.trimtab.operations.drill;
 
+import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_ABSENT;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.trimtab.core.name.SteeredName;
 import dev.trimtab.core.port.StoreException;
 import dev.trimtab.operations.audit.AuditLink;
@@ -19,7 +23,10 @@ import java.util.function.BiFunction;
  * @param flaws a sentence for each entry that was found changed or missing
  * @param incomplete why some or all entries of the run are not among them
  */
-public record DrillAudit(List<AuditLink> links, List<String> flaws, Optional<String> incomplete) {
+public record DrillAudit(
+        @JsonProperty("entries") List<AuditLink> links,
+        @JsonProperty("flaws") List<String> flaws,
+        @JsonProperty("incomplete") @JsonInclude(NON_ABSENT) Optional<String> incomplete) {
     public static final DrillAudit NONE = new DrillAudit(List.of(), List.of(), Optional.empty());
 
     /** A failover in mode {@code recommend} can have an approval for each name. */
