@@ -1,5 +1,7 @@
 package dev.trimtab.controller.gate;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.trimtab.core.gate.OriginGate;
 import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.port.BypassGate;
@@ -10,8 +12,8 @@ import dev.trimtab.result.ApiFailure;
 import dev.trimtab.result.Result;
 import dev.trimtab.secret.ApiKey;
 import dev.trimtab.secret.SecretFile;
+import dev.trimtab.sim.render.JsonOutput;
 import io.vertx.core.Vertx;
-import io.vertx.core.json.JsonObject;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -30,7 +32,14 @@ public final class WebhookGate implements BypassGate, AutoCloseable {
     private static final int TOO_EARLY = 425;
     private static final int TOO_MANY = 429;
 
+    private static final ObjectMapper JSON = new JsonOutput().mapper();
+
     private final Http http;
+
+    record Body(
+            @JsonProperty("origin") CdnId origin,
+            @JsonProperty("ask") String ask,
+            @JsonProperty("token") String token) {}
 
     public WebhookGate(Vertx vertx, Proxies proxies) {
         this.http = new Http(vertx, proxies);
@@ -48,17 +57,15 @@ public final class WebhookGate implements BypassGate, AutoCloseable {
             return new OriginGate.Answer.Rejected(unusable.get().details());
         }
         URI url = URI.create(bypass.gate().get());
-        JsonObject body = new JsonObject()
-                .put("origin", origin.value())
-                .put("ask", ask == OriginGate.Request.OPEN ? "open" : "close")
-                .put("token", token);
+        String body = JSON.valueToTree(new Body(origin, ask == OriginGate.Request.OPEN ? "open" : "close", token))
+                .toString();
         Map<String, String> headers =
                 new TreeMap<>(Map.of("Content-Type", "application/json", "Idempotency-Key", token));
         if (secret.orElse(null) instanceof Result.Success(ApiKey bearer)) {
             headers.put("Authorization", "Bearer " + bearer.value());
         }
         String host = url.getHost();
-        return switch (http.sendRepeatable(new Http.Request("POST", url, headers, body.encode()), timeout)) {
+        return switch (http.sendRepeatable(new Http.Request("POST", url, headers, body), timeout)) {
             case Result.Success(Http.Answer answer) -> answer(host, answer.status());
             case Result.Failure(ApiFailure why) ->
                 new OriginGate.Answer.InDoubt(

@@ -1,12 +1,14 @@
 package dev.trimtab.controller.notify;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.trimtab.operations.alert.Alert;
 import dev.trimtab.operations.alert.Notification;
 import dev.trimtab.result.ApiFailure;
 import dev.trimtab.result.Result;
 import dev.trimtab.secret.ApiKey;
 import dev.trimtab.secret.SecretFile;
-import io.vertx.core.json.JsonObject;
+import dev.trimtab.sim.render.JsonOutput;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
@@ -28,31 +30,51 @@ record CloudEvent(String id, String body) {
     /** The minimum key length of Standard Webhooks. */
     private static final int KEY_BYTES_MIN = 24;
 
+    private static final ObjectMapper JSON = new JsonOutput().mapper();
+
+    record Envelope(
+            @JsonProperty("specversion") String specVersion,
+            @JsonProperty("id") String id,
+            @JsonProperty("source") String source,
+            @JsonProperty("type") String type,
+            @JsonProperty("subject") String subject,
+            @JsonProperty("time") Instant time,
+            @JsonProperty("datacontenttype") String contentType,
+            @JsonProperty("data") Data data) {}
+
+    record Data(
+            @JsonProperty("situation") String situation,
+            @JsonProperty("subject") String subject,
+            @JsonProperty("phase") String phase,
+            @JsonProperty("severity") String severity,
+            @JsonProperty("since") Instant since,
+            @JsonProperty("names") int names,
+            @JsonProperty("sentence") String sentence,
+            @JsonProperty("runbook") String runbook,
+            @JsonProperty("sequence") int sequence) {}
+
     static CloudEvent of(Notification notification, String installation, RunbookLinks runbooks) {
         Alert alert = notification.alert();
-        JsonObject data = new JsonObject()
-                .put("situation", alert.kind().word())
-                .put("subject", alert.subject())
-                .put("phase", notification.phase().word())
-                .put("severity", alert.severity().word())
-                .put("since", alert.since().toString())
-                .put("names", alert.names())
-                .put("sentence", alert.sentence())
-                .put("runbook", runbooks.of(alert))
-                .put("sequence", notification.sequence());
-        JsonObject event = new JsonObject()
-                .put("specversion", "1.0")
-                .put("id", notification.id())
-                .put("source", "/trimtab/" + URLEncoder.encode(installation, StandardCharsets.UTF_8))
-                .put(
-                        "type",
-                        "dev.trimtab." + alert.kind().word() + "."
-                                + notification.phase().word())
-                .put("subject", alert.key())
-                .put("time", notification.at().toString())
-                .put("datacontenttype", "application/json")
-                .put("data", data);
-        return new CloudEvent(notification.id(), event.encode());
+        Data data = new Data(
+                alert.kind().word(),
+                alert.subject(),
+                notification.phase().word(),
+                alert.severity().word(),
+                alert.since(),
+                alert.names(),
+                alert.sentence(),
+                runbooks.of(alert),
+                notification.sequence());
+        Envelope event = new Envelope(
+                "1.0",
+                notification.id(),
+                "/trimtab/" + URLEncoder.encode(installation, StandardCharsets.UTF_8),
+                "dev.trimtab." + data.situation() + "." + data.phase(),
+                alert.key(),
+                notification.at(),
+                "application/json",
+                data);
+        return new CloudEvent(notification.id(), JSON.valueToTree(event).toString());
     }
 
     /** The headers with one signature per key, so that a key can be replaced without interruption. */
