@@ -4,9 +4,8 @@ import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_ABSENT;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.cli.preflight.Preflight;
 import dev.trimtab.config.AmountParser;
 import dev.trimtab.config.ConfigResult;
@@ -42,7 +41,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
-import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -126,7 +124,10 @@ final class ProviderCheckCommand extends OfflineCommand {
                         (api, preflight) ->
                                 preflight.of(names, write ? Preflight.Depth.WRITE : Preflight.Depth.READ, within))));
         Output output = Output.of(options, command);
-        if (!output.printed(json(found))) {
+        List<CheckedProvider> providers = new ArrayList<>();
+        found.forEach(
+                (provider, advice) -> providers.add(new CheckedProvider(provider, Optional.of(Findings.of(advice)))));
+        if (!output.printed(json(providers))) {
             found.forEach((provider, advice) -> new PreflightText(output).print(provider, advice));
         }
         return exit(found.values().stream()
@@ -136,7 +137,7 @@ final class ProviderCheckCommand extends OfflineCommand {
     }
 
     private ExitCode rehearsed(Spec spec, Map<ProviderSpec, List<NameSpec>> subjects, Output output, PrintWriter err) {
-        ArrayNode providers = JsonNodeFactory.instance.arrayNode();
+        List<CheckedProvider> providers = new ArrayList<>();
         List<Grade> grades = new ArrayList<>();
         RehearsalFile results = new RehearsalFile(TrimtabCli.Version.text(), LocalDate.now(ZoneOffset.UTC));
         subjects.forEach((provider, names) -> {
@@ -145,16 +146,15 @@ final class ProviderCheckCommand extends OfflineCommand {
                     .findFirst()
                     .orElseThrow(() -> new CliFailure(
                             ExitCode.USAGE, "provider " + provider.id() + " has no steered name to rehearse"));
-            ObjectNode node = node(providers, provider);
             Optional<RehearsalReport> report = opened(
                     spec,
                     provider,
                     err,
                     (api, preflight) -> api.map(
                             there -> new RehearsalRun(rehearsal, spec, provider, output).at(there, preflight, name)));
+            providers.add(new CheckedProvider(provider, report.map(Rehearsed::of)));
             report.ifPresentOrElse(
                     one -> {
-                        RehearsalRun.json(node, one);
                         one.steps().forEach(step -> grades.add(step.grade()));
                         results.add(provider, name, one);
                     },
@@ -166,7 +166,7 @@ final class ProviderCheckCommand extends OfflineCommand {
             err.println("The report is in " + rehearsal.report + ". " + RehearsalFile.CONTENTS + ", as an issue of the"
                     + " project, titled `rehearsal: TYPE`.");
         }
-        output.printed(providers);
+        output.printed(json(providers));
         return exit(grades);
     }
 
@@ -254,19 +254,41 @@ final class ProviderCheckCommand extends OfflineCommand {
         return grades.contains(Grade.UNKNOWN) ? ExitCode.UNREACHABLE : ExitCode.OK;
     }
 
-    private static ObjectNode node(ArrayNode providers, ProviderSpec provider) {
-        return providers
-                .addObject()
-                .put("provider", provider.id().value())
-                .put("type", provider.type())
-                .put("zone", provider.zone());
+    private static ArrayNode json(List<CheckedProvider> providers) {
+        return new JsonOutput().mapper().valueToTree(providers);
     }
 
-    private static ArrayNode json(Map<ProviderSpec, List<PreflightFinding>> found) {
-        ArrayNode providers = JsonNodeFactory.instance.arrayNode();
-        found.forEach((provider, advice) -> node(providers, provider)
-                .set("checks", Check.json(advice.stream().map(Check::of))));
-        return providers;
+    /** One provider in the JSON output. It has no result if there was nothing to rehearse. */
+    record CheckedProvider(
+            @JsonProperty("provider") ProviderId provider,
+            @JsonProperty("type") String type,
+            @JsonProperty("zone") String zone,
+            @JsonUnwrapped Optional<Record> result) {
+        CheckedProvider(ProviderSpec provider, Optional<Record> result) {
+            this(provider.id(), provider.type(), provider.zone(), result);
+        }
+    }
+
+    record Findings(@JsonProperty("checks") List<Check> checks) {
+        static Findings of(List<PreflightFinding> found) {
+            return new Findings(found.stream().map(Check::of).toList());
+        }
+    }
+
+    record Rehearsed(
+            @JsonProperty("scratch") String scratch,
+            @JsonProperty("passed") boolean passed,
+            @JsonProperty("checks") List<Check> checks,
+            @JsonProperty("left") List<String> left) {
+        static Rehearsed of(RehearsalReport report) {
+            return new Rehearsed(
+                    report.scratch().withoutDot(),
+                    report.passed(),
+                    report.steps().stream()
+                            .map(step -> Check.of(report.scratch(), step))
+                            .toList(),
+                    report.left());
+        }
     }
 
     /** One check in the JSON output. Only the steps of a rehearsal have a duration. */
@@ -302,10 +324,6 @@ final class ProviderCheckCommand extends OfflineCommand {
 
         private static Optional<String> ifAny(String text) {
             return text.isEmpty() ? Optional.empty() : Optional.of(text);
-        }
-
-        static ArrayNode json(Stream<Check> checks) {
-            return new JsonOutput().mapper().valueToTree(checks.toList());
         }
     }
 }

@@ -1,20 +1,23 @@
 package dev.trimtab.cli;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_ABSENT;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.trimtab.core.spec.NameSpec;
 import dev.trimtab.core.spec.ProviderSpec;
 import dev.trimtab.provider.check.PreflightFinding.Grade;
 import dev.trimtab.provider.check.RehearsalReport;
 import dev.trimtab.result.FailureText;
+import dev.trimtab.sim.render.JsonOutput;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -72,7 +75,33 @@ final class RehearsalFile {
 
     private final String version;
     private final LocalDate day;
-    private final ArrayNode reports = JsonNodeFactory.instance.arrayNode();
+    private final List<Report> reports = new ArrayList<>();
+
+    /** Separate from {@link RehearsalReport}, so that a new field there is not published by accident. */
+    record Report(
+            @JsonProperty("provider") String provider,
+            @JsonProperty("trimtab") String version,
+            @JsonProperty("date") LocalDate date,
+            @JsonProperty("passed") boolean passed,
+            @JsonProperty("records") String records,
+            @JsonProperty("ttlSeconds") long ttlSeconds,
+            @JsonProperty("left") int left,
+            @JsonProperty("steps") List<Step> steps) {}
+
+    @JsonInclude(NON_ABSENT)
+    record Step(
+            @JsonProperty("step") RehearsalReport.Action action,
+            @JsonProperty("grade") Grade grade,
+            @JsonProperty("seconds") double seconds,
+            @JsonProperty("found") Optional<String> found) {
+        static Step of(RehearsalReport.Step step) {
+            return new Step(
+                    step.action(),
+                    step.grade(),
+                    step.took().toMillis() / 1000.0,
+                    step.grade() == Grade.GOOD ? Optional.empty() : Optional.of(redacted(step.found())));
+        }
+    }
 
     RehearsalFile(String version, LocalDate day) {
         this.version = version;
@@ -80,31 +109,23 @@ final class RehearsalFile {
     }
 
     void add(ProviderSpec provider, NameSpec name, RehearsalReport report) {
-        ObjectNode json = reports.addObject()
-                .put("provider", provider.type())
-                .put("trimtab", version)
-                .put("date", day.toString())
-                .put("passed", report.passed())
-                .put("records", name.type().name().toLowerCase(Locale.ROOT))
-                .put("ttlSeconds", name.ttl().toSeconds())
-                .put("left", report.left().size());
-        ArrayNode steps = json.putArray("steps");
-        for (RehearsalReport.Step step : report.steps()) {
-            ObjectNode one = steps.addObject()
-                    .put("step", step.action().name().toLowerCase(Locale.ROOT))
-                    .put("grade", step.grade().name().toLowerCase(Locale.ROOT))
-                    .put("seconds", step.took().toMillis() / 1000.0);
-            if (step.grade() != Grade.GOOD) {
-                one.put("found", redacted(step.found()));
-            }
-        }
+        reports.add(new Report(
+                provider.type(),
+                version,
+                day,
+                report.passed(),
+                name.type().name().toLowerCase(Locale.ROOT),
+                name.ttl().toSeconds(),
+                report.left().size(),
+                report.steps().stream().map(Step::of).toList()));
     }
 
     /** Creates or replaces the file. */
     void write(Path file) {
         try {
             Files.writeString(
-                    file, new ObjectMapper().writerWithDefaultPrettyPrinter().writeValueAsString(reports) + "\n");
+                    file,
+                    new JsonOutput().mapper().writerWithDefaultPrettyPrinter().writeValueAsString(reports) + "\n");
         } catch (IOException failed) {
             throw new CliFailure(ExitCode.ERROR, "the report cannot be written: " + FailureText.of(failed));
         }

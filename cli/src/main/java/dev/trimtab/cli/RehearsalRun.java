@@ -1,8 +1,5 @@
 package dev.trimtab.cli;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.trimtab.cli.ProviderCheckCommand.Check;
 import dev.trimtab.cli.preflight.Preflight;
 import dev.trimtab.core.name.SteeredName;
 import dev.trimtab.core.port.DnsProvider;
@@ -91,12 +88,5 @@ final class RehearsalRun {
         } else if (!cleanUp) {
             output.progress("NOT passed.");
         }
-    }
-
-    static void json(ObjectNode node, RehearsalReport report) {
-        node.put("scratch", report.scratch().withoutDot()).put("passed", report.passed());
-        node.set("checks", Check.json(report.steps().stream().map(step -> Check.of(report.scratch(), step))));
-        ArrayNode left = node.putArray("left");
-        report.left().forEach(left::add);
     }
 }
