@@ -67,7 +67,7 @@
   @if(page.evidence().refusal().isPresent())
     @template.part.unavailable(v, page.evidence().refusal().get())
   @else
-    @if(page.failedProbes().isEmpty())<p>No vantage has sent a failed probe.</p>@else @template.part.probes(v, page.failedProbes())@endif
+    @if(page.failedProbes().isEmpty())<p>No agent has sent a failed probe.</p>@else @template.part.probes(v, page.failedProbes())@endif
     @if(!page.passedProbes().isEmpty())
       <details id="passed"><summary>Probes that passed</summary>@template.part.probes(v, page.passedProbes())</details>
     @endif

@@ -1,18 +1,18 @@
 @import dev.trimtab.console.api.Words
 @import dev.trimtab.console.page.Visit
 @param Visit v
-<h1>Vantages and providers</h1>
+<h1>Agents and providers</h1>
 @if(v.overview().refusal().isPresent())
   @template.part.unavailable(v, v.overview().refusal().get())
 @else
   !{var overview = v.overview().get();}
   <section id="vantages">
-    <h2>Vantages</h2>
+    <h2>Agents</h2>
     <div class="grid">
       @for(var vantage : overview.vantages())
         !{String tone = vantage.muted().isPresent() ? "warn" : vantage.fresh() ? "good" : "bad";}
         <article id="vantage-${vantage.vantage()}" class="card edge ${tone}">
-          <h3>${vantage.vantage()} <span class="state ${tone}">${vantage.muted().isPresent() ? "not believed" : vantage.fresh() ? "reports" : "silent"}</span></h3>
+          <h3>${vantage.vantage()} <span class="state ${tone}">${vantage.muted().isPresent() ? "muted" : vantage.fresh() ? "reports" : "silent"}</span></h3>
           @if(vantage.muted().isPresent())<p>Since ${v.time(vantage.muted().get().since())}: ${v.say(vantage.muted().get().reason())}</p>@endif
           <dl>
             <dt>Network</dt><dd>${vantage.network()}, region ${vantage.region()}</dd>

@@ -128,7 +128,7 @@ public final class Agent implements AutoCloseable {
             return;
         }
         LOG.info(
-                "assignment received: {} checks, position {} of {} vantages, digest {}",
+                "assignment received: {} checks, position {} of {} agents, digest {}",
                 assignment.checks().size(),
                 assignment.turn(),
                 assignment.vantages(),
@@ -249,7 +249,7 @@ public final class Agent implements AutoCloseable {
             boolean changed = control.control() != before;
             if (changed && control.control() == Report.Control.LOST) {
                 LOG.warn(
-                        "control group unreachable, controllers ignore the reports of this vantage until it recovers: {}",
+                        "control group unreachable, controllers ignore the reports of this agent until it recovers: {}",
                         control.why());
             } else if (changed) {
                 LOG.info("control group reachable");

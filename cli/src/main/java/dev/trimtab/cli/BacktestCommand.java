@@ -29,7 +29,7 @@ import picocli.CommandLine.Option;
                     + "replayed, and caches count as cold. A changed probe changes how results are judged, not what the "
                     + "agents saw.",
             "A move is false if at most one probe in a hundred failed at the old target in the last half hour, "
-                    + "and fewer than half of the vantages see a failure. Bad user-minutes are an estimate from the probes."
+                    + "and fewer than half of the agents see a failure. Bad user-minutes are an estimate from the probes."
                     + " A minute of share is a minute with all users of a name. Held decisions are those that a safety"
                     + " rule or missing data prevented.",
             "Exit 0: it has run, whatever the result. 2: a file is invalid or damaged.",

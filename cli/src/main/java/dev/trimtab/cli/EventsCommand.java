@@ -65,9 +65,8 @@ final class EventsCommand extends ApiCommand {
 
     @Option(
             names = {"-v", "--verbose"},
-            description =
-                    "Also list events of severity info, such as the state that a single vantage sees, and the id of"
-                            + " each event.")
+            description = "Also list events of severity info, such as the state that a single agent sees, and the id of"
+                    + " each event.")
     boolean verbose;
 
     @Override

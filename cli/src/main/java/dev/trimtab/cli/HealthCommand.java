@@ -12,7 +12,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "health",
         description =
-                "Show the health of each CDN of a name, per vantage and as a verdict. Exit 9 when a verdict is UNKNOWN.",
+                "Show the health of each CDN of a name, per agent and as a verdict. Exit 9 when a verdict is UNKNOWN.",
         footer = {"", "Example: trimtab health www.example.com"})
 final class HealthCommand extends ApiCommand {
     @Parameters(paramLabel = "NAME", converter = NameArgument.class)

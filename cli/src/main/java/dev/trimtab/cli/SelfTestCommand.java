@@ -76,7 +76,7 @@ final class SelfTestCommand extends ApiCommand {
         } else {
             message("passed: a controller is the leader, and at least one target works");
             message("warning: the health of " + Counts.first(1, unknown)
-                    + " is unknown; `trimtab health NAME` shows what each vantage sees");
+                    + " is unknown; `trimtab health NAME` shows what each agent sees");
         }
         if (question.isPresent() && !answered(client, question.get(), overview, waiting(forDns))) {
             return ExitCode.ERROR;

@@ -139,7 +139,7 @@ final class ConfigSchema {
                     "observe",
                     "`observe` records, `recommend` asks an operator, `auto` writes"),
             optional("ttl", TextFormats.duration("1s", "24h"), "30s", "of the published records; whole seconds"),
-            optional("quorum", QUORUM, "", "how many networks of vantages must agree"),
+            optional("quorum", QUORUM, "", "how many networks of agents must agree"),
             optional("limits", LIMITS, "", "limits on change"),
             optional(
                     "whenAllUnhealthy",
@@ -419,7 +419,7 @@ final class ConfigSchema {
                     "controlGroup",
                     new ListOf(TextFormats.HTTP_URL, 1, 32),
                     "",
-                    "URLs of two or more hosts that are independent of the names here; results of a vantage that cannot"
+                    "URLs of two or more hosts that are independent of the names here; results of an agent that cannot"
                             + " reach half of them are ignored"),
             required("probes", new MapOf(TextFormats.LABEL, ProbeSchema.PROBE, 1), "the checks"),
             required("names", new ListOf(NAME, 1, NAMES_MAX), "the DNS names that are steered"),

@@ -72,7 +72,7 @@ final class DrillSchema {
                     "propagated95",
                     TextFormats.DURATION,
                     AmountParser.shown(Objectives.USUAL_PROPAGATE),
-                    "from the decision of a drain until 95 % of the vantages' resolvers answer it"),
+                    "from the decision of a drain until 95 % of the agents' resolvers answer it"),
             optional(
                     "restore",
                     TextFormats.DURATION,

@@ -160,14 +160,14 @@ public final class SpecReader {
                         at.path(),
                         at.line(),
                         host.get()
-                                + " is a steered host: if it fails, all vantages count as blind and no failover happens");
+                                + " is a steered host: if it fails, all agents count as blind and no failover happens");
             }
         }
         if (items.size() == 1) {
             problems.warning(
                     "controlGroup",
                     items.getFirst().line(),
-                    "has only one URL: if that host fails, all vantages count as blind and no failover happens");
+                    "has only one URL: if that host fails, all agents count as blind and no failover happens");
         }
         return root.texts("controlGroup");
     }

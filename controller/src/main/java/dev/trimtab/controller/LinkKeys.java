@@ -67,10 +67,10 @@ final class LinkKeys {
                     throw new IOException(
                             file
                                     + " is no Ed25519 private key in PKCS#8 PEM: restore it from a backup, or remove it and"
-                                    + " link.pub, and give all vantages the new link.pub",
+                                    + " link.pub, and give all agents the new link.pub",
                             notAKey);
                 }
-                LOG.warn("{} is damaged. No vantage has its public key yet, so a new key is created", file);
+                LOG.warn("{} is damaged. No agent has its public key yet, so a new key is created", file);
             }
         }
         PrivateKey fresh = KeyPem.generate().getPrivate();

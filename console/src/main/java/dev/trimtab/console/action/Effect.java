@@ -74,7 +74,7 @@ public record Effect(
             case PROBE ->
                 told(
                         "Probe " + Words.name(in.text("name")) + " now?",
-                        "Every vantage requests the page through "
+                        "Every agent requests the page through "
                                 + String.join(
                                         ", ",
                                         Api.parse(answer, Answers.Asked.class).asked())

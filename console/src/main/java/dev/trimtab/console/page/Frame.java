@@ -16,7 +16,7 @@ public record Frame(Visit visit, Page page) {
             Map.entry("in-force", "In force"),
             Map.entry("timeline", "Timeline"),
             Map.entry("drills", "Drills"),
-            Map.entry("vantages", "Vantages"));
+            Map.entry("vantages", "Agents"));
 
     /** {@code ok}, {@code degraded}, {@code alarm} or {@code unknown}. */
     public String level() {

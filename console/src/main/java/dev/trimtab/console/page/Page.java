@@ -22,7 +22,7 @@ public sealed interface Page
             case TimelinePage timeline -> "Timeline";
             case DrillsPage drills -> "Drills";
             case DrillPage drill -> Words.drill(drill.run().drill());
-            case VantagesPage vantages -> "Vantages and providers";
+            case VantagesPage vantages -> "Agents and providers";
             case HandoverPage handover -> "Handover";
             case FormPage form -> form.form().title();
             case ReviewPage review -> review.effect().question();

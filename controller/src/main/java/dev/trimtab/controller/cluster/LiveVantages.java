@@ -18,7 +18,7 @@ final class LiveVantages {
     /** Reports arrive every second, so two are missing. With a shorter time, a late report would look like a dead agent. */
     static final Duration SILENT_MAX = Duration.ofMillis(1_900);
 
-    /** In a large installation, a new division takes seconds, during which more vantages would look silent. */
+    /** In a large installation, a new division takes seconds, during which more agents would look silent. */
     static final Duration SILENT_MAX_IF_LARGE = Duration.ofSeconds(30);
 
     /** A vantage that does not report within this time after the start or after it was configured is not live. */

@@ -210,7 +210,7 @@ public final class Gateway implements AutoCloseable {
                 .filter(connection -> !connection.certificate().vantage().equals(by))
                 .forEach(connection -> connection.sendSuspicion(bytes)));
         checkTimer = vertx.setPeriodic(CHECK_MILLIS, any -> checkConnections());
-        LOG.info("The gateway for vantages listens on {}", where);
+        LOG.info("The gateway for agents listens on {}", where);
     }
 
     private void requested(HttpServerRequest request) {
@@ -239,7 +239,7 @@ public final class Gateway implements AutoCloseable {
                     refused.get().reason());
             answer(request, 403, refused.get().reason());
         } else if (!PATH.equals(request.path())) {
-            answer(request, 404, "vantages connect at " + PATH);
+            answer(request, 404, "agents connect at " + PATH);
         } else {
             request.toWebSocket()
                     .onSuccess(socket -> opened(certificate.get(), socket))
@@ -298,7 +298,7 @@ public final class Gateway implements AutoCloseable {
                 .ifPresent(oldest -> oldest.close(
                         VantageConnection.POLICY,
                         "more than " + CONNECTIONS_PER_VANTAGE_MAX + " connections of one vantage"));
-        LOG.info("Vantage {} connected from {}", certificate.vantage(), socket.remoteAddress());
+        LOG.info("Agent {} connected from {}", certificate.vantage(), socket.remoteAddress());
         certificates.vantageConnected(certificate.vantage(), certificate.notAfter());
         connection.assign();
     }

@@ -104,7 +104,7 @@ final class VantageConnection {
             }
         } else {
             // No Trimtab agent sends this.
-            inlet.refused(certificate.vantage(), Refusal.MALFORMED, "the vantage sent an invalid message");
+            inlet.refused(certificate.vantage(), Refusal.MALFORMED, "the agent sent an invalid message");
             close(POLICY, "the message does not conform to " + LinkCodec.PROTOCOL);
         }
     }
@@ -182,7 +182,7 @@ final class VantageConnection {
         long size = (long) bytes.length + WAITING_OVERHEAD_BYTES;
         // Not writeQueueFull(): it also reports 16 small messages that wait for a busy event loop of this controller.
         if (waitingBytes.getAndAdd(size) > WAITING_BYTES_MAX) {
-            close(POLICY, "the vantage reads too slowly");
+            close(POLICY, "the agent reads too slowly");
             return;
         }
         socket.writeBinaryMessage(Buffer.buffer(bytes)).onComplete(written -> waitingBytes.addAndGet(-size));

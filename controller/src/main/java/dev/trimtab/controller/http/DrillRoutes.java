@@ -154,7 +154,7 @@ final class DrillRoutes {
                 .orElseThrow(() -> new ApiProblem(
                         ApiProblem.Code.CONFLICT,
                         "the " + drill.kind().word() + " drill cannot run: " + drill.name()
-                                + " is not published yet, or no vantage has probed it"))
+                                + " is not published yet, or no agent has probed it"))
                 .of(run);
     }
 

@@ -16,7 +16,7 @@ public record Drills(DrillStore runs, Shadow shadow) {
 
     /** Runs a shadow or tabletop drill on a copy of the current state. */
     public interface Shadow {
-        /** @return empty when the name is not published yet or no vantage has probed it */
+        /** @return empty when the name is not published yet or no agent has probed it */
         Optional<ShadowDrill.Shown> show(Drill drill);
     }
 }

@@ -51,7 +51,7 @@ record MetricDescription(String name, String labels, String meaning) {
                     "0 up to 20,000 names. With more, a name has series only if it is among the first 100 with the same problem"),
             of("trimtab_round_seconds", "", "Duration of the rounds of the control loop"),
             of("trimtab_decisions_total", "name result", "Decisions by result"),
-            of("trimtab_converge_seconds", "", "Time from a plan until the resolvers of all vantages answer with it"),
+            of("trimtab_converge_seconds", "", "Time from a plan until the resolvers of all agents answer with it"),
             of(
                     "trimtab_provider_behind",
                     "name provider",
@@ -67,12 +67,12 @@ record MetricDescription(String name, String labels, String meaning) {
                     "provider",
                     "Late writes of a former leader that were found and corrected"),
             of("trimtab_vantage_last_report_timestamp_seconds", "vantage", "Time of the last report"),
-            of("trimtab_vantage_muted", "vantage", "1: the reports of the vantage do not count"),
-            of("trimtab_vantage_clock_ahead_seconds", "vantage", "How far the clock of the vantage is ahead of ours"),
+            of("trimtab_vantage_muted", "vantage", "1: the reports of the agent do not count"),
+            of("trimtab_vantage_clock_ahead_seconds", "vantage", "How far the clock of the agent is ahead of ours"),
             of(
                     "trimtab_vantage_disagreement_ratio",
                     "vantage",
-                    "Part of the verdicts in which the vantage disagrees with the others"),
+                    "Part of the verdicts in which the agent disagrees with the others"),
             of("trimtab_reports_refused_total", "vantage reason", "Refused reports and connections of agents"),
             of("trimtab_certificate_expires_seconds", "certificate", "Time until a certificate of Trimtab expires"),
             of(

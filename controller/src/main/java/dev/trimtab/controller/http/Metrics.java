@@ -57,7 +57,7 @@ public final class Metrics implements EventSink {
     private volatile DrillStore drills = DrillStore.NONE;
     private volatile Optional<DrillCoverage> lastCoverage = Optional.empty();
     private final AtomicInteger configGood = new AtomicInteger(1);
-    /** Seconds from a plan until the resolvers of all vantages answer with it. */
+    /** Seconds from a plan until the resolvers of all agents answer with it. */
     private final DistributionSummary propagation = DistributionSummary.builder("trimtab.converge.seconds")
             .serviceLevelObjectives(5, 10, 20, 30, 60, 90, 120, 180, 300, 600)
             .register(registry);

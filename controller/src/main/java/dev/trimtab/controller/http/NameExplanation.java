@@ -125,7 +125,7 @@ record NameExplanation(
         return text;
     }
 
-    /** Empty unless a vantage's resolver has answered. */
+    /** Empty unless an agent's resolver has answered. */
     private static Optional<Convergence> convergence(RoundView round, NameView view) {
         return Optional.ofNullable(round.convergences().get(view.spec().name()))
                 .filter(curve -> curve.points().stream().anyMatch(point -> point.asked() > 0));

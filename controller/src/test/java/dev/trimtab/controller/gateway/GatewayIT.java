@@ -296,7 +296,7 @@ final class GatewayIT {
             }
 
             agent.resumeReading();
-            assertThat(agent.closed).succeedsWithin(PATIENCE).isEqualTo("1008 the vantage reads too slowly");
+            assertThat(agent.closed).succeedsWithin(PATIENCE).isEqualTo("1008 the agent reads too slowly");
         }
     }
 

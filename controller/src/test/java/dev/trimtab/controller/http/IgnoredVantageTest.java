@@ -43,7 +43,7 @@ class IgnoredVantageTest {
 
         assertThat(summary.level()).isEqualTo(StatusSummary.Level.DEGRADED);
         assertThat(summary.sentence())
-                .startsWith("Vantage fra is ignored since 09:58:30 UTC: all 2 targets look bad from it");
+                .startsWith("Agent fra is ignored since 09:58:30 UTC: all 2 targets look bad from it");
     }
 
     @Test
@@ -78,7 +78,7 @@ class IgnoredVantageTest {
 
         assertThat(summary.sentence())
                 .startsWith(
-                        "Too few networks report on www.steer.example.com: 1 of 3 networks has valid reports; vantages left out:"
+                        "Too few networks report on www.steer.example.com: 1 of 3 networks has valid reports; agents left out:"
                                 + " 2 contradicted by others (fra, iad); 2 are needed");
     }
 }

@@ -24,7 +24,7 @@ public record Event(
         @JsonProperty("facts") SortedMap<String, String> facts) {
     /** All types of events. Metrics, log, audit trail and event stream use these types only. */
     public enum Type {
-        HEALTH_CHANGED("health.changed", Severity.INFO, "One vantage sees a target in another state"),
+        HEALTH_CHANGED("health.changed", Severity.INFO, "One agent sees a target in another state"),
         VERDICT_CHANGED("verdict.changed", Severity.NOTICE, "The quorum sees a target in another state"),
         DECISION_MADE("decision.made", Severity.NOTICE, "New shares were decided and are written"),
         DECISION_HELD(
@@ -52,7 +52,7 @@ public record Event(
                 "weights.diverged",
                 Severity.ALARM,
                 "Name servers answer something else than the plan that their provider holds"),
-        ANSWERS_FOLLOWED("answers.followed", Severity.INFO, "The vantages' resolvers return the answers of a new plan"),
+        ANSWERS_FOLLOWED("answers.followed", Severity.INFO, "The agents' resolvers return the answers of a new plan"),
         ANSWERS_LAG(
                 "answers.lag",
                 Severity.WARNING,
@@ -93,7 +93,7 @@ public record Event(
         BLIND("blind", Severity.ALARM, "No target has a verdict. DNS is not changed, even if a target fails"),
         QUORUM_LOST("quorum.lost", Severity.ALARM, "No target of a name has a quorum. Its DNS is not changed"),
         QUORUM_RESTORED("quorum.restored", Severity.NOTICE, "Targets have a quorum again"),
-        REPORT_REFUSED("report.refused", Severity.WARNING, "A report of a vantage was refused"),
+        REPORT_REFUSED("report.refused", Severity.WARNING, "A report of an agent was refused"),
         CERTIFICATE_TROUBLE(
                 "certificate.trouble",
                 Severity.WARNING,
@@ -107,8 +107,8 @@ public record Event(
                 "credential.trouble",
                 Severity.ALARM,
                 "A provider's credentials are invalid or expire soon. Older ones or a second pair stay in use as long as possible"),
-        VANTAGE_MUTED("vantage.muted", Severity.WARNING, "The reports of a vantage no longer count"),
-        VANTAGE_UNMUTED("vantage.unmuted", Severity.NOTICE, "The reports of a vantage count again"),
+        VANTAGE_MUTED("vantage.muted", Severity.WARNING, "The reports of an agent no longer count"),
+        VANTAGE_UNMUTED("vantage.unmuted", Severity.NOTICE, "The reports of an agent count again"),
         DRAIN_STARTED("drain.started", Severity.NOTICE, "An operator drains a CDN"),
         DRAIN_EXTENDED("drain.extended", Severity.NOTICE, "An operator lets a drain last longer"),
         DRAIN_ENDED("drain.ended", Severity.NOTICE, "A drain has ended, or an operator ended it"),

@@ -259,7 +259,7 @@ final class FaultAttributor {
 
     private String allTargetsFailReason() {
         return "all " + all.size() + " targets fail at once" + (sameCause() ? " in the same way" : "")
-                + ": the vantages or something that all targets share is at fault";
+                + ": the agents or something that all targets share is at fault";
     }
 
     private String originReason(TargetEvaluation edge) {

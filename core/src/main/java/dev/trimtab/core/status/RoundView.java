@@ -32,7 +32,7 @@ import java.util.stream.Collectors;
  *     writes nothing
  * @param leader the leader, as far as known here
  * @param convergences how recent plans reached the resolvers of the vantages, by name
- * @param answers what the resolvers of the vantages answer now, and so what users of their networks get
+ * @param answers what the resolvers of the agents answer now, and so what users of their networks get
  * @param gates of origins; only the leader knows them
  * @param orphans names that were published and are no longer configured: their records stay
  */

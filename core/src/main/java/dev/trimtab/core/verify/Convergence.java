@@ -90,13 +90,13 @@ public record Convergence(
     public String sentence() {
         return last().filter(point -> point.asked() > 0)
                 .map(point -> point.all()
-                        ? "the resolvers of all " + point.asked() + " vantages answer plan " + generation
+                        ? "the resolvers of all " + point.asked() + " agents answer plan " + generation
                                 + (moved()
                                         ? ": half after " + seconds(50) + ", the last after " + seconds(100)
                                         : " since the first check")
-                        : "the resolvers of " + point.following() + " of " + point.asked() + " vantages answer plan "
+                        : "the resolvers of " + point.following() + " of " + point.asked() + " agents answer plan "
                                 + generation + ", the others an earlier one")
-                .orElse("no answer of a vantage's resolver is known since plan " + generation);
+                .orElse("no answer of an agent's resolver is known since plan " + generation);
     }
 
     private String seconds(int percent) {

@@ -124,7 +124,7 @@ public final class Course {
         now = now.plus(time);
     }
 
-    /** Time passes, an event may happen, and some vantages report. */
+    /** Time passes, an event may happen, and some agents report. */
     void step() {
         pass(Duration.ofMillis(
                 switch (random.nextInt(40)) {

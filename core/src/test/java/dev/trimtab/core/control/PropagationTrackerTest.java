@@ -44,7 +44,7 @@ class PropagationTrackerTest {
                 .filteredOn(event -> event.type() == Event.Type.ANSWERS_FOLLOWED)
                 .singleElement()
                 .satisfies(event -> assertThat(event.sentence())
-                        .contains("the resolvers of all 3 vantages answer plan " + curve.generation()));
+                        .contains("the resolvers of all 3 agents answer plan " + curve.generation()));
     }
 
     @Test

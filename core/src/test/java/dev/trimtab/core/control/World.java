@@ -112,7 +112,7 @@ public final class World {
     /** Answers of the resolvers, by vantage. */
     public final Map<String, CdnId> resolved = new TreeMap<>();
 
-    /** Vantages whose resolvers find no records. */
+    /** Agents whose resolvers find no records. */
     public final Set<String> findingNothing = new TreeSet<>();
 
     private final TreeMap<VantageId, TreeMap<TargetId, CheckTally>> tallies = new TreeMap<>();

@@ -10,7 +10,7 @@ import java.util.Optional;
  *
  * @param applied from the last step, or from the start of a simulated fault, until every provider has accepted the
  *     change
- * @param followed from the decision until the resolvers of 95 % of the vantages answer it
+ * @param followed from the decision until the resolvers of 95 % of the agents answer it
  * @param restored from the end of the hold until the shares are back
  * @param detected from the start of a fault until the verdict; empty when that is only measured
  * @param decided from the verdict, or from the last step, until the plan; empty when that is only measured

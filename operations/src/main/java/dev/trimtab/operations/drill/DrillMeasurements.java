@@ -152,7 +152,7 @@ public record DrillMeasurements(
                 followed.isEmpty() && (reached.isPresent() || (seen.resolvers() > 0 && since.compareTo(limit) > 0));
         if (known) {
             timeline.accept("the resolvers of " + (reached.isPresent() ? "" : "less than ") + "95 % of "
-                    + seen.resolvers() + " vantages answer the new shares after "
+                    + seen.resolvers() + " agents answer the new shares after "
                     + DrillResults.text(reached.orElse(since)));
         }
         return with(next -> {

@@ -16,7 +16,7 @@ public final class DrillResults {
     private static final String NOT_MEASURED = "not measured";
     private static final String DETECTED = "fault detected";
     private static final String DECIDED = "decided";
-    private static final String FOLLOWED_99 = "answered by 99 % of the vantages' resolvers";
+    private static final String FOLLOWED_99 = "answered by 99 % of the agents' resolvers";
     private static final String ACCEPTED = "accepted by every provider";
     private static final String RESTORED = "share given back";
 
@@ -39,7 +39,7 @@ public final class DrillResults {
         Result unseen = run.ended() ? Result.UNKNOWN : Result.OPEN;
         Objective accepted = new Objective(ACCEPTED, measured.applied(), limits.applied(), never);
         Objective followed = new Objective(
-                "answered by 95 % of the vantages' resolvers", measured.followed(), limits.followed(), unseen);
+                "answered by 95 % of the agents' resolvers", measured.followed(), limits.followed(), unseen);
         Objective moved = new Objective("users moved away", measured.applied(), limits.applied(), never);
         Objective restored = new Objective(
                 RESTORED, measured.restored(), limits.restored(), endedBeforeReturn(run) ? unseen : never);

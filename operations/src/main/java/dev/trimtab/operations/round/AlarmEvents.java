@@ -128,7 +128,7 @@ final class AlarmEvents {
     }
 
     /**
-     * Reports an event when vantages report but all of them are muted. Without it, this looks like any lost quorum.
+     * Reports an event when agents report but all of them are muted. Without it, this looks like any lost quorum.
      */
     private void controlGroups(RoundView round, long fresh, Instant now) {
         boolean noneCounts = round.vantages().values().stream()
@@ -141,9 +141,9 @@ final class AlarmEvents {
                 () -> Event.of(
                         Event.Type.ALL_TARGETS_RED,
                         now,
-                        "none of " + fresh + " reporting vantages reaches its control group, so our own probes are"
+                        "none of " + fresh + " reporting agents reaches its control group, so our own probes are"
                                 + " suspect; DNS is not changed"),
-                () -> Event.of(Event.Type.QUORUM_RESTORED, now, "vantages reach their control group again"));
+                () -> Event.of(Event.Type.QUORUM_RESTORED, now, "agents reach their control group again"));
     }
 
     /** Reports interventions that have reached their end time. The API reports those that an operator ended. */

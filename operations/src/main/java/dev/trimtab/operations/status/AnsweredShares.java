@@ -35,7 +35,7 @@ import java.util.stream.Stream;
 
 /**
  * Where DNS sends the users of one name in one region now: by the records that the providers hold, whoever wrote them, the
- * answers that resolvers still have in their caches, and what the vantages' resolvers answer. A plan that no provider holds
+ * answers that resolvers still have in their caches, and what the agents' resolvers answer. A plan that no provider holds
  * does not count.
  *
  * @param users by CDN, in basis points. Empty when unknown; less than {@link Shares#WHOLE} in sum when some users get an
@@ -430,7 +430,7 @@ public record AnsweredShares(
     // ---- records that are not understood ----
 
     /**
-     * By the answers of the vantages' resolvers. They are few, so the configured shares count as long as they agree with the
+     * By the answers of the agents' resolvers. They are few, so the configured shares count as long as they agree with the
      * answers.
      */
     private static AnsweredShares ofResolvers(RoundView round, NameView name, RegionId region) {

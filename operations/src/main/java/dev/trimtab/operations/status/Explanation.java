@@ -179,8 +179,8 @@ public record Explanation(
             case PATH -> "the path between the CDN and the origin";
             case TARGET_DNS -> "the DNS names of the CDN";
             case CHALLENGE -> "a challenge page that the CDN shows instead of ours";
-            case PROBE_REPUTATION -> "the reputation of one vantage, not the CDN";
-            case OURSELVES -> "our own vantages";
+            case PROBE_REPUTATION -> "the reputation of one agent, not the CDN";
+            case OURSELVES -> "our own agents";
         };
     }
 
@@ -249,7 +249,7 @@ public record Explanation(
         private static String names(SequencedSet<String> vantages) {
             List<String> named = vantages.stream().limit(NAMED_MAX).toList();
             int others = vantages.size() - named.size();
-            return String.join(", ", named) + (others == 0 ? "" : " and " + others + " more vantages");
+            return String.join(", ", named) + (others == 0 ? "" : " and " + others + " more agents");
         }
     }
 }

@@ -63,7 +63,7 @@ public record JudgingNetworks(int configured, int counting, SortedMap<String, So
                 .orElse("silent");
     }
 
-    /** For example "1 of 3 networks has valid reports; vantages left out: 2 silent (ams, fra)". */
+    /** For example "1 of 3 networks has valid reports; agents left out: 2 silent (ams, fra)". */
     public String sentence() {
         return counting + " of " + configured + " networks " + (counting == 1 ? "has" : "have") + " valid reports"
                 + (leftOut.isEmpty()
@@ -71,7 +71,7 @@ public record JudgingNetworks(int configured, int counting, SortedMap<String, So
                         : leftOut.entrySet().stream()
                                 .map(entry -> entry.getValue().size() + " " + entry.getKey() + " ("
                                         + some(entry.getValue()) + ")")
-                                .collect(Collectors.joining(", ", "; vantages left out: ", "")));
+                                .collect(Collectors.joining(", ", "; agents left out: ", "")));
     }
 
     private static String some(SortedSet<VantageId> vantages) {

@@ -275,7 +275,7 @@ final class NameProblems {
                             cause);
         }
         if (users.down() && (left || users.failedBp() == Shares.WHOLE)) {
-            // The vantages' resolvers are too few for a percentage.
+            // The agents' resolvers are too few for a percentage.
             boolean some = left && !impact.answered().late().isEmpty();
             String who = some ? "Some users of " + NAMES : ProblemBuilder.USERS;
             String fault = Sentence.FAILS.with("cdn", cdn, "cause", cause);

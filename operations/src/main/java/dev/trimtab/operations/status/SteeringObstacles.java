@@ -30,7 +30,7 @@ public final class SteeringObstacles {
                             "reason",
                             UnprobedTargets.of(round)
                                     .map(unprobed -> ": " + unprobed.why())
-                                    .orElse("; `trimtab health NAME` shows what each vantage sees"))
+                                    .orElse("; `trimtab health NAME` shows what each agent sees"))
                     + ".");
         } else if (round.names().values().stream()
                 .noneMatch(name -> usable(name) && writable(name, round.testWrites()))) {

@@ -103,11 +103,11 @@ public enum Sentence {
     UNCERTAIN("It is unknown whether {cdn} works for {names}: {reason}"),
     ANY_CDN("any CDN"),
     NOT_PROBED("No agent can probe {target}{more}: {reason}. Trimtab would miss a failure there"),
-    NO_REPORTS("No vantage's reports can be used: {networks}{reason}"),
+    NO_REPORTS("No agent's reports can be used: {networks}{reason}"),
     QUORUM_LOST("Too few networks report on {names}: {reason}"),
     QUORUM_LOST_AND_FAILS(
             "Users of {names} may get errors: {cdn} seems to fail, but too few networks report: {reason}"),
-    VANTAGE_IGNORED("Vantage {vantage} is ignored since {since}: {reason}"),
+    VANTAGE_IGNORED("Agent {vantage} is ignored since {since}: {reason}"),
     SIGNALS_UNKNOWN("Returns may wait, because {signals} is unknown: {reason}"),
 
     // ---- 8. A DNS provider fails ----
@@ -221,7 +221,7 @@ public enum Sentence {
     NO_TEST_WRITES("provider {provider} has no steered names any more"),
 
     // ---- 15. Summaries ----
-    AS_CONFIGURED("{names} as configured{observed}; {fresh} of {vantages} vantages report"),
+    AS_CONFIGURED("{names} as configured{observed}; {fresh} of {vantages} agents report"),
     ALL_OBSERVED(", all of them only observed, so failover is off"),
     SOME_OBSERVED(", {observed} of them only observed"),
     NO_ERRORS("No user of {names} is known to get errors"),

@@ -64,8 +64,8 @@ class AlarmEventsTest {
         world.run(Duration.ofMinutes(2));
         assertThat(world.eventTypes()).containsOnlyOnce(Event.Type.BLIND);
         assertThat(world.events.stream().map(Event::sentence))
-                .anyMatch(sentence ->
-                        sentence.contains("0 of 3 networks have valid reports; vantages left out: 3 silent"));
+                .anyMatch(
+                        sentence -> sentence.contains("0 of 3 networks have valid reports; agents left out: 3 silent"));
 
         world.silent.clear();
         world.run(Duration.ofMinutes(2));

@@ -99,7 +99,7 @@ final class DrilledWorld {
         return round().names().get(name).publication().orElseThrow().plan().in(RegionId.DEFAULT);
     }
 
-    /** All resolvers of the vantages answer this CDN. */
+    /** All resolvers of the agents answer this CDN. */
     void resolve(CdnId cdn) {
         List.of("ams", "fra", "iad").forEach(vantage -> world.resolved.put(vantage, cdn));
     }

@@ -69,7 +69,7 @@ class ExplanationTest {
         assertThat(why.evidence().get(0))
                 .isEqualTo("edge-a everywhere: UNHEALTHY since 2026-11-24T10:00:00Z, they agree; gets users by its"
                         + " weight; fra (AS64512), ams (AS64512), waw (AS64512), par (AS64512), iad (AS64512), sjc"
-                        + " (AS64512) and 2 more vantages report UNHEALTHY: page of www.example.com: 2 failed probes"
+                        + " (AS64512) and 2 more agents report UNHEALTHY: page of www.example.com: 2 failed probes"
                         + " in a row.");
         assertThat(why.evidence())
                 .filteredOn(sentence -> sentence.startsWith("edge-a"))

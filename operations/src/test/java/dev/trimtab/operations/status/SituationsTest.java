@@ -245,7 +245,7 @@ class SituationsTest {
 
     static Stream<Situation> situations() {
         return Stream.of(
-                new Situation("everything works", stage -> {}, "1 name as configured; 3 of 3 vantages report", ""),
+                new Situation("everything works", stage -> {}, "1 name as configured; 3 of 3 agents report", ""),
                 new Situation(
                         "one CDN has failed a moment ago",
                         stage -> {
@@ -403,7 +403,7 @@ class SituationsTest {
                                             "ams " + cdn, new Outcome.Fail(FailureClass.SERVFAIL)));
                             stage.run(60);
                         },
-                        "Vantage ams is ignored since 10:01:00 UTC: all 3 targets fail from it (servfail), while 2 other networks get answers from them: check its resolver",
+                        "Agent ams is ignored since 10:01:00 UTC: all 3 targets fail from it (servfail), while 2 other networks get answers from them: check its resolver",
                         ""),
                 new Situation(
                         "no agent reports",
@@ -411,7 +411,7 @@ class SituationsTest {
                             stage.world.silent.addAll(List.of("ams", "fra", "iad"));
                             stage.run(60);
                         },
-                        "No vantage's reports can be used: 0 of 3 networks have valid reports; vantages left out: 3 silent (ams, fra, iad)",
+                        "No agent's reports can be used: 0 of 3 networks have valid reports; agents left out: 3 silent (ams, fra, iad)",
                         "check the agents and their connection"),
                 new Situation(
                         "a part of the requests fails at a CDN that counts as down",
@@ -1278,7 +1278,7 @@ class SituationsTest {
         assertThat(RoundProblems.of(stage.round(), List.of(), stage.world.now)).isEmpty();
         assertThat(ActiveProblems.none(stage.round()))
                 .isEqualTo("1 name as configured, all of them only observed, so failover is off; 3 of 3"
-                        + " vantages report");
+                        + " agents report");
     }
 
     @Test
@@ -1421,7 +1421,7 @@ class SituationsTest {
         stage.world.silent.addAll(List.of("ams", "fra", "iad"));
         stage.run(60);
         assertThat(summary(stage))
-                .startsWith("It is unknown whether users of 2 of 2 names get errors. No vantage's reports can be used");
+                .startsWith("It is unknown whether users of 2 of 2 names get errors. No agent's reports can be used");
         assertThat(ActiveProblems.errorsBp(stage.round(), stage.world.now)).isEmpty();
     }
 

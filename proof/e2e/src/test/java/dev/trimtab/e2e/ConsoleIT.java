@@ -109,10 +109,10 @@ class ConsoleIT {
     private void quietDay() throws IOException {
         browser.sees(
                 "If edge-a failed for 2 names Users go to edge-b 50 % 50 % stay on edge-a",
-                "waits for approval", "Practised never", "3 of 3 vantages report");
+                "waits for approval", "Practised never", "3 of 3 agents report");
         browser.eventually(() -> assertThat(browser.text()).doesNotContain("the newest plan"));
         browser.inspect("quiet");
-        browser.click("Vantages");
+        browser.click("Agents");
         browser.sees("v0 reports", "AS64502");
         browser.inspect("vantages");
     }

@@ -77,7 +77,7 @@ class ConvergenceIT {
                 .as("the resolver keeps the old answer until its TTL expires")
                 .contains(0, 2);
         assertThat(fleet.get(0, "/v1/names/" + SteeredName.of(SmallFleet.NAME).withoutDot() + "/explain"))
-                .contains("Users: the resolvers of all 2 vantages answer plan");
+                .contains("Users: the resolvers of all 2 agents answer plan");
         fleet.await(
                 "the convergence metric",
                 () -> fleet.get(0, "/metrics").matches("(?s).*trimtab_converge_seconds_count [12].*"));

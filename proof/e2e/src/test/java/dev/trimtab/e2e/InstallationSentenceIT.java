@@ -30,7 +30,7 @@ class InstallationSentenceIT {
         site = new SteeredSite(folder, 2);
         try (RecursiveServer broken = RecursiveServer.unboundWithLongCache(SteeredSite.ZONE, site.pdns.address())) {
             site.lastAgentAsks(broken);
-            site.start(AS_CONFIGURED + "; 2 of 2 vantages report.");
+            site.start(AS_CONFIGURED + "; 2 of 2 agents report.");
             boolean answersA = SteeredSite.answer(broken).equals(SmallFleet.EDGE_A);
             (answersA ? site.edgeA : site.edgeB).respondWith(500);
             site.expect("About 50 % of the users of www.pdns.example may still get errors: "
@@ -59,7 +59,7 @@ class InstallationSentenceIT {
         assertThat(site.answers()).containsOnlyKeys(SmallFleet.EDGE_A, SmallFleet.EDGE_B);
 
         site.fleet.killAgents();
-        site.expect("No vantage's reports can be used");
+        site.expect("No agent's reports can be used");
 
         site.fleet.suspend(0);
         assertNoFailover(site.fleet.status(0));

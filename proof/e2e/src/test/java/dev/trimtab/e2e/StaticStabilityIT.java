@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("steering")
 class StaticStabilityIT {
     private static final String PDNS_NAME = "www.pdns.example.";
-    private static final String NO_REPORTS = "No vantage's reports can be used";
+    private static final String NO_REPORTS = "No agent's reports can be used";
 
     @TempDir
     Path folder;

@@ -130,7 +130,7 @@ final class SteeredSite implements AutoCloseable {
     static SteeredSite started(Path folder) throws Exception {
         SteeredSite site = new SteeredSite(folder, 2);
         try {
-            site.start(AS_CONFIGURED + "; 2 of 2 vantages report.");
+            site.start(AS_CONFIGURED + "; 2 of 2 agents report.");
             return site;
         } catch (Exception | AssertionError failed) {
             site.close();
@@ -222,7 +222,7 @@ final class SteeredSite implements AutoCloseable {
         } else if (few.find()) {
             assertThat(failingRequests(few.group(1))).as(sentence).isPositive();
         } else if (sentence.contains("may still get errors")) {
-            // It is about a vantage's resolver that ignores the TTL. Those of the other users have the new answer.
+            // It is about an agent's resolver that ignores the TTL. Those of the other users have the new answer.
             assertThat(errors(seen.getLast().answers())).as(sentence).isZero();
         } else if (sentence.startsWith("Some users")) {
             double most = 0;

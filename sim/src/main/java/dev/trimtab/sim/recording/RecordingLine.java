@@ -66,7 +66,7 @@ public sealed interface RecordingLine {
             @JsonProperty("checks") List<CheckId> checks) implements RecordingLine {}
 
     /**
-     * A report of a vantage.
+     * A report of an agent.
      *
      * @param at when the controller accepted it, by its clock
      * @param body as agents send it, uncompressed and in hexadecimal digits. Its checks are positions in the list

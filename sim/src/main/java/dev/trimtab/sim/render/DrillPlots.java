@@ -63,7 +63,7 @@ final class DrillPlots {
                 .map(point -> new PlotLine.Point(seconds(point.after()), 100.0 * point.following() / point.asked()))
                 .toList();
         String caption = "Resolvers that answer the new shares, by time since the decision";
-        PlotLine line = held("of " + curve.getLast().asked() + " vantages", points, clock);
+        PlotLine line = held("of " + curve.getLast().asked() + " agents", points, clock);
         new Plot("resolvers", caption, caption, clock, " %", 100, List.of(line), List.of()).figure(out, caption);
     }
 

@@ -70,7 +70,7 @@ public final class FootprintMain {
                 double live = ProcessStats.liveHeapMb(controller.pid());
                 System.out.printf(
                         Locale.ROOT,
-                        "controller, %d vantages report %d checks each second: %s, %.2f cores, %.0f MiB live heap; %s%n",
+                        "controller, %d agents report %d checks each second: %s, %.2f cores, %.0f MiB live heap; %s%n",
                         VANTAGES,
                         NAMES * TARGETS,
                         loaded,

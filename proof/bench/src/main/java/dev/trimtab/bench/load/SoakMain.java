@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Measures a controller's CPU time and memory over some minutes, while thirty vantages report on 1 000 targets each, once a second.
+ * Measures a controller's CPU time and memory over some minutes, while thirty agents report on 1 000 targets each, once a second.
  * Half of them use the gateway, and half are Hazelcast clients. With a single controller, this is the highest load that one of
  * several controllers can have. The last line is JSON. Argument: minutes.
  */

@@ -371,7 +371,7 @@ public final class CaseGenerator {
         change(contracts.chance(0.08), new Change.Ending(contracts.between(0, busy), contracts.pick(edges())));
     }
 
-    /** Not beside silent vantages: the rules know quorums only of whole regions. */
+    /** Not beside silent agents: the rules know quorums only of whole regions. */
     private void blindness() {
         SeededRandom blind = SeededRandom.of(seed, "blindness");
         if (blind.chance(0.15) && events.stream().noneMatch(CaseEvent.Silence.class::isInstance)) {
