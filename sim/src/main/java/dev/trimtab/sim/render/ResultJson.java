@@ -18,6 +18,7 @@ import dev.trimtab.core.plan.Plan;
 import dev.trimtab.core.safety.Decision;
 import dev.trimtab.core.safety.RuleResult;
 import dev.trimtab.operations.audit.AuditLink;
+import dev.trimtab.operations.drill.DrillAudit;
 import dev.trimtab.operations.status.Explanation;
 import dev.trimtab.sim.engine.DecisionSnapshot;
 import dev.trimtab.sim.recording.Backtest;
@@ -74,10 +75,6 @@ public final class ResultJson {
             return new Rule(result.rule(), result.outcome(), result.reason(), result.lifts());
         }
     }
-
-    private record Audit(
-            @JsonProperty("entries") List<AuditLink> entries,
-            @JsonProperty("flaws") List<String> flaws) {}
 
     private record Moment(
             @JsonProperty("id") String id,
@@ -199,6 +196,6 @@ public final class ResultJson {
 
     /** As reports of drills and {@code trimtab audit} show it. */
     public static ObjectNode audit(List<AuditLink> entries, List<String> flaws) {
-        return RESULTS.valueToTree(new Audit(entries, flaws));
+        return RESULTS.valueToTree(new DrillAudit(entries, flaws, Optional.empty()));
     }
 }
