@@ -559,24 +559,26 @@ final class Departures {
                         + end.truncatedTo(ChronoUnit.SECONDS));
     }
 
-    private Optional<Departure> relief(Target from) {
-        if (from.sorryPage()) {
-            return Optional.empty();
-        }
+    private Optional<Departure> toBetterTarget(Target from) {
         Predicate<Target> better = to -> !(to.ending() && from.verdict().slowOnly())
                 && (TargetComparison.gains(from.verdict(), to.verdict())
                         || TargetComparison.likelyGain(from.verdict(), to.verdict()));
         Optional<String> waits = latencyWaits(from);
         Predicate<Target> takes = better.and(
                 to -> waits.isEmpty() && SignalGate.holdsMove(from, to).isEmpty());
-        Optional<Departure> forFault = gains(from) || joins(from)
-                ? reduce(
-                                from,
-                                reducedBp(from),
-                                takes,
-                                () -> heldBySignal(from, better).or(() -> waits))
-                        .or(() -> toOtherStandby(from, takes))
-                : Optional.empty();
+        return reduce(
+                        from,
+                        reducedBp(from),
+                        takes,
+                        () -> heldBySignal(from, better).or(() -> waits))
+                .or(() -> toOtherStandby(from, takes));
+    }
+
+    private Optional<Departure> relief(Target from) {
+        if (from.sorryPage()) {
+            return Optional.empty();
+        }
+        Optional<Departure> forFault = gains(from) || joins(from) ? toBetterTarget(from) : Optional.empty();
         Optional<Departure> forContract = from.ending()
                 ? reduce(from, endingBp(from), to -> replaces(to, from), () -> Optional.of(whyNotReplaced(from)))
                 : Optional.empty();

@@ -482,18 +482,20 @@ public record Situation(
 
     /** Whether the last change was a step of a return, and the pause after it lasts. */
     boolean justReturned() {
-        return changed.filter(last -> last.move() == Move.RETURN && justStepped(last.at()))
-                .isPresent();
+        return returnedAt().filter(this::justStepped).isPresent();
+    }
+
+    private Optional<Instant> returnedAt() {
+        return changed.filter(last -> last.move() == Move.RETURN).map(LastChange::at);
     }
 
     /** The end of that pause. Where a return is under way, a later change of another kind does not end it. */
     Optional<Instant> returnPauseEnds(RegionId region) {
-        Stream<Instant> lastChange = changed.filter(last -> last.move() == Move.RETURN).map(LastChange::at).stream();
         Stream<Instant> steps = targets(region)
                 .flatMap(to -> to.state() instanceof TargetState.Returning last
                         ? Stream.of(last.steppedAt())
                         : Stream.empty());
-        return Stream.concat(lastChange, steps)
+        return Stream.concat(returnedAt().stream(), steps)
                 .filter(this::justStepped)
                 .max(Instant::compareTo)
                 .map(at -> at.plus(failback().stepEvery()));
