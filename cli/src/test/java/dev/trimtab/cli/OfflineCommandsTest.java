@@ -10,9 +10,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
 
 /** Commands that check a configuration without a controller. */
@@ -117,6 +120,31 @@ class OfflineCommandsTest {
                         .replace("    automation: auto\n", "    automation: auto\n    detect: { replicas: 1 }\n"));
 
         assertThat(run("validate", file.toString()).out()).contains("probes send alpha about 518,400 requests a month");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = ';', textBlock = """
+            edge; ; {id: r, fact: networks.reporting, atLeast: 3, for: 2h}; | beta 100 % | = | 56 min |
+            edge; fall: 1; ; | beta 100 % | = | 56 min |
+            edge; interval: 1m; ; | beta 100 % | = | 61 min |
+            static, sorryAfter: 40m; ; ; | unchanged | beta 100 % after 40 min |
+            origin, bypass: {gate: "https://gate.example.com"}; ; {id: r, fact: edges.live, atLeast: 1}; held by `r`
+            """)
+    void whatif_follows_the_configured_waits_and_rules(
+            String kind, @Nullable String detect, @Nullable String rule, String expected) throws Exception {
+        Path file = small("beta, kind: edge, capacity: { maxShare: 100% }", "beta, kind: " + kind);
+        String yaml = Files.readString(file).replace("weight: 30", kind.equals("edge") ? "weight: 30" : "weight: 0");
+        Files.writeString(
+                file,
+                yaml
+                        + (detect == null ? "" : "    detect: {" + detect + "}\n")
+                        + (rule == null ? "" : "safetyRules: [" + rule + "]\n"));
+
+        assertThat(whatIf(file).lines())
+                .filteredOn(row -> row.contains("| alpha | default |"))
+                .singleElement()
+                .asString()
+                .contains(expected);
     }
 
     @Test

@@ -124,6 +124,27 @@ public record CdnSpec(
         return bypass.flatMap(Bypass::gate).isPresent();
     }
 
+    /** The same CDN as if its gate were always open. */
+    public CdnSpec withoutGate() {
+        Optional<Bypass> open =
+                bypass.map(was -> new Bypass(Optional.empty(), Optional.empty(), was.timeout(), was.veto()));
+        return new CdnSpec(
+                id,
+                kind,
+                maxShareBp,
+                standby,
+                knownGaps,
+                regionCapsBp,
+                cache,
+                warmBp,
+                endsOn,
+                rates,
+                headroomBp,
+                open,
+                sorryAfter,
+                signals);
+    }
+
     /** The reason why users must never be sent there directly. */
     public Optional<String> veto() {
         return bypass.flatMap(Bypass::veto);

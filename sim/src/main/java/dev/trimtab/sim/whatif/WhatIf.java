@@ -12,7 +12,6 @@ import dev.trimtab.core.observe.LoadSignals;
 import dev.trimtab.core.records.Capabilities;
 import dev.trimtab.core.safety.Decision;
 import dev.trimtab.core.safety.RuleResult;
-import dev.trimtab.core.safety.SafetyReview;
 import dev.trimtab.core.spec.CdnKind;
 import dev.trimtab.core.spec.CdnSpec;
 import dev.trimtab.core.spec.NameSpec;
@@ -188,12 +187,10 @@ public final class WhatIf {
 
     private List<Row> calculated(NameSpec name, List<RegionId> regions) {
         WhatIfRun healthy = new WhatIfRun(spec, name, regions, capabilities, start);
-        healthy.settle();
-        // The writes of the start must not count against the hourly budget.
-        Instant later = healthy.now().plus(SafetyReview.HOUR);
+        healthy.start();
         return failures(name, regions).parallelStream()
                 .map(failure -> {
-                    WhatIfRun run = new WhatIfRun(spec, name, regions, capabilities, later);
+                    WhatIfRun run = new WhatIfRun(spec, name, regions, capabilities, healthy.now());
                     run.resume(healthy.seen());
                     return row(name, regions, failure, run);
                 })

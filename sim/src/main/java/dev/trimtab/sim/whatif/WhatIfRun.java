@@ -1,7 +1,6 @@
 package dev.trimtab.sim.whatif;
 
 import dev.trimtab.core.event.Event;
-import dev.trimtab.core.gate.OriginGate;
 import dev.trimtab.core.name.Network;
 import dev.trimtab.core.name.ProbeId;
 import dev.trimtab.core.name.ProviderId;
@@ -17,11 +16,13 @@ import dev.trimtab.core.plan.NewOutage;
 import dev.trimtab.core.records.Capabilities;
 import dev.trimtab.core.records.Publication;
 import dev.trimtab.core.safety.Decision;
+import dev.trimtab.core.safety.SafetyReview;
 import dev.trimtab.core.spec.AddressFamily;
 import dev.trimtab.core.spec.FailureClass;
 import dev.trimtab.core.spec.NameSpec;
 import dev.trimtab.core.spec.Spec;
 import dev.trimtab.core.spec.VantageSpec;
+import dev.trimtab.core.spec.Voters;
 import dev.trimtab.core.status.NameView;
 import dev.trimtab.core.status.RoundView;
 import dev.trimtab.sim.world.SimAgent;
@@ -29,6 +30,8 @@ import dev.trimtab.sim.world.SimController;
 import dev.trimtab.sim.world.SimWorld;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -37,12 +40,18 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
 
-/** One name in a {@link SimWorld}, before, during and after a failure. Each region has a quorum of agents, and gates always open. */
+/** One name in a {@link SimWorld}, before, during and after a failure. Each region has at least a quorum of agents, and all gates are open. */
 final class WhatIfRun {
     private static final Duration STEP = Duration.ofMinutes(1);
 
-    /** Caches count as warm after half an hour, and a limit may then allow more. So shares have settled only after this time. */
-    private static final Duration QUIET = Duration.ofMinutes(35);
+    /** Caches count as warm after half an hour, and a limit may then allow more. */
+    private static final Duration CACHES_WARM = Duration.ofMinutes(30);
+
+    /** Shares have settled when they outlast the longest wait by this time. */
+    private static final Duration QUIET = Duration.ofMinutes(5);
+
+    /** Probes of one check in one round, beside those for {@code rise} or {@code fall}. More equal results change no verdict. */
+    private static final int PROBES_MAX = 60;
 
     private static final Duration FAILING_MAX = Duration.ofHours(6);
     private static final Duration RETURNING_MAX = Duration.ofHours(24);
@@ -51,6 +60,7 @@ final class WhatIfRun {
     private static final PhaseDurations QUICK = new PhaseDurations(0, 0, 0, 0, 1_000);
 
     private final NameSpec name;
+    private final Duration longestWait;
     private final SimWorld world;
     private final SimController controller;
     private final List<CheckId> checks;
@@ -58,7 +68,6 @@ final class WhatIfRun {
     private Optional<WhatIf.Failure> failure = Optional.empty();
     private Instant probedAt;
 
-    /** Starts without records. */
     WhatIfRun(
             Spec spec,
             NameSpec configured,
@@ -66,13 +75,20 @@ final class WhatIfRun {
             Function<ProviderId, Capabilities> can,
             Instant start) {
         this.name = configured.asAutomatic();
+        this.longestWait = longestWait(spec, name);
         Spec.Draft alone = spec.draft();
+        alone.cdns.replaceAll((id, cdn) -> cdn.withoutGate());
         alone.names = new TreeMap<>(Map.of(name.name(), name));
         alone.controlGroup = List.of();
         alone.probes.clear();
         alone.vantages.clear();
         for (RegionId region : regions) {
-            for (int network = 1; network <= name.quorum().reporting(); network++) {
+            long networks = new Voters(region, regions)
+                    .among(spec.vantages().values()).stream()
+                            .map(VantageSpec::network)
+                            .distinct()
+                            .count();
+            for (int network = 1; network <= Math.max(networks, name.quorum().reporting()); network++) {
                 VantageId id = new VantageId("agent-" + agents.size());
                 VantageSpec vantage = new VantageSpec(id, region, new Network(network), Optional.empty());
                 alone.vantages.put(id, vantage);
@@ -84,7 +100,6 @@ final class WhatIfRun {
                         new TargetId(name.name(), target.cdn()), name.hosts().getFirst(), PAGE, AddressFamily.V4))
                 .toList();
         this.world = new SimWorld(name.providers(), can, start);
-        world.gate((origin, bypass, request, token, timeout) -> new OriginGate.Answer.Accepted());
         this.controller = world.controller("whatif", alone.build(), event -> {
             if (event.type() == Event.Type.ROUND_FAILED) {
                 throw new IllegalStateException(event.sentence());
@@ -93,31 +108,49 @@ final class WhatIfRun {
         this.probedAt = start;
     }
 
-    /** Continues from the state of another run, with enough passed probes for all targets to be healthy. */
-    void resume(NameView earlier) {
-        world.resume(earlier);
-        round(name.detect().interval().multipliedBy(name.detect().rise()));
-        round(name.detect().window());
+    /** The longest time after which shares may change without any news. */
+    private static Duration longestWait(Spec spec, NameSpec name) {
+        List<Duration> waits =
+                new ArrayList<>(List.of(CACHES_WARM, name.detect().staleAfter()));
+        spec.safetyRules().forEach(rule -> waits.add(rule.lasting()));
+        name.targets().forEach(target -> waits.add(spec.cdn(target.cdn()).sorryAfter()));
+        return Collections.max(waits);
     }
 
-    /** Begins the failure, and runs until the controller has reacted. Returns its first move, or the decision against one. */
+    /** Starts with an empty zone, and runs until the first shares have settled. */
+    void start() {
+        untilHealthy();
+        settle();
+    }
+
+    /** Starts with the plan of another run. Waits until the conditions of rules have lasted, and the hourly budget is unused. */
+    void resume(NameView earlier) {
+        world.resume(earlier);
+        untilHealthy();
+        round(Collections.max(List.of(SafetyReview.HOUR, longestWait)));
+    }
+
+    private void untilHealthy() {
+        round(name.detect().interval().multipliedBy(name.detect().rise()));
+    }
+
+    /** Begins the failure, and runs until the controller has reacted. Returns its first move, or its last decision against one. */
     Decision fail(WhatIf.Failure what) {
         failure = Optional.of(what);
         round(name.detect().interval().multipliedBy(name.detect().fall()));
-        Decision first = seen().decision();
-        // A failover may wait for the reports of other regions, and for a gate.
-        do {
-            round(NewOutage.REPORTS_ARRIVE);
-            first = first.writes() ? first : seen().decision();
-        } while (view().gates().values().stream().anyMatch(OriginGate.Opening.class::isInstance));
-        return first;
+        Decision atVerdict = seen().decision();
+        // Agents probe again at once, and a failover may wait for these reports.
+        probe(ProbeResult.Turn.SUSPICION, 1, now().plus(NewOutage.REPORTS_ARRIVE.dividedBy(2)));
+        round(NewOutage.REPORTS_ARRIVE);
+        return atVerdict.writes() ? atVerdict : seen().decision();
     }
 
     /** Runs until the shares stop changing. */
     void settle() {
         Instant end = now().plus(FAILING_MAX);
         Instant quietSince = now();
-        while (now().isBefore(end) && now().isBefore(quietSince.plus(QUIET))) {
+        while (now().isBefore(end)
+                && now().isBefore(quietSince.plus(longestWait).plus(QUIET))) {
             round(STEP);
             quietSince = changedSince(quietSince).orElse(quietSince);
         }
@@ -163,19 +196,24 @@ final class WhatIfRun {
         Duration interval = name.detect().interval();
         long probes = Duration.between(probedAt, at).dividedBy(interval);
         probedAt = probedAt.plus(interval.multipliedBy(probes));
+        int enough = PROBES_MAX + Math.max(name.detect().rise(), name.detect().fall());
+        probe(ProbeResult.Turn.INTERVAL, Math.min(probes, enough), probedAt);
+        agents.values().forEach(agent -> controller.feed().receive(agent.report(at), at));
+        controller.lead(at);
+    }
+
+    private void probe(ProbeResult.Turn turn, long times, Instant ended) {
         agents.forEach((vantage, agent) -> {
             for (CheckId check : checks) {
                 boolean fails = failure.filter(what -> what.hits(check.target().cdn(), vantage.region()))
                         .isPresent();
                 Outcome outcome = fails ? new Outcome.Fail(FailureClass.STATUS) : new Outcome.Pass();
-                ProbeResult result = new ProbeResult(check, ProbeResult.Turn.INTERVAL, outcome, QUICK, "simulated");
-                for (long i = 0; i < probes; i++) {
+                ProbeResult result = new ProbeResult(check, turn, outcome, QUICK, "simulated");
+                for (long i = 0; i < times; i++) {
                     agent.add(result);
                 }
             }
-            agent.ended(probedAt);
-            controller.feed().receive(agent.report(at), at);
+            agent.ended(ended);
         });
-        controller.lead(at);
     }
 }
