@@ -9,7 +9,7 @@
 @import dev.trimtab.console.page.NowPage
 @import dev.trimtab.console.page.ReviewPage
 @import dev.trimtab.console.page.TimelinePage
-@import dev.trimtab.console.page.VantagesPage
+@import dev.trimtab.console.page.AgentsPage
 @param Frame model
 @param String version
 !{var v = model.visit();}
@@ -46,7 +46,7 @@
     @elseif(page instanceof TimelinePage timeline)@template.timeline(v, timeline)
     @elseif(page instanceof DrillsPage drills)@template.drills(v, drills)
     @elseif(page instanceof DrillPage drill)@template.drill(v, drill)
-    @elseif(page instanceof VantagesPage)@template.vantages(v)
+    @elseif(page instanceof AgentsPage)@template.vantages(v)
     @elseif(page instanceof HandoverPage handover)@template.handover(handover)
     @elseif(page instanceof FormPage form)@template.form(v, form)
     @elseif(page instanceof ReviewPage review)@template.review(v, review)

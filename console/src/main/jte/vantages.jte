@@ -23,7 +23,7 @@
           </dl>
         </article>
       @else
-        <p>No vantage is configured.</p>
+        <p>No agent is configured.</p>
       @endfor
     </div>
   </section>

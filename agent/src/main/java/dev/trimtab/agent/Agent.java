@@ -13,12 +13,12 @@ import dev.trimtab.core.observe.PhaseDurations;
 import dev.trimtab.core.observe.ProbeResult;
 import dev.trimtab.core.observe.Report;
 import dev.trimtab.core.spec.NameSpec.RecordType;
+import dev.trimtab.link.message.AgentLink;
 import dev.trimtab.link.message.Assignment;
 import dev.trimtab.link.message.Check;
 import dev.trimtab.link.message.ProbeEvidence;
 import dev.trimtab.link.message.ProbeRequest;
 import dev.trimtab.link.message.Suspicion;
-import dev.trimtab.link.message.VantageLink;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
@@ -63,7 +63,7 @@ public final class Agent implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Agent.class);
 
     private final VantageId vantage;
-    private final VantageLink link;
+    private final AgentLink link;
     private final Prober prober;
     private final Instant started;
     private final long startedNanos = System.nanoTime();
@@ -92,12 +92,12 @@ public final class Agent implements AutoCloseable {
     private Instant heldNews = Instant.MAX;
 
     /**
-     * @param lookup queries this vantage's own resolver; may block
+     * @param lookup queries this agent's own resolver; may block
      * @param started start of this process; identifies its reporting epoch
      */
     public Agent(
             VantageId vantage,
-            VantageLink link,
+            AgentLink link,
             Prober prober,
             BiFunction<SteeredName, RecordType, UserLookup.Result> lookup,
             Instant started) {
@@ -186,7 +186,7 @@ public final class Agent implements AutoCloseable {
                 if (newest.controlGroup().isEmpty()) {
                     view.release();
                 } else if (control.control() == Report.Control.UNKNOWN) {
-                    // Reports count only after the control group has shown that this vantage has a working network.
+                    // Reports count only after the control group has shown that this agent has a working network.
                     view.hold();
                 }
                 view.assign(newest);
@@ -360,7 +360,7 @@ public final class Agent implements AutoCloseable {
     }
 
     /**
-     * A regular probe takes longer than usual. Asks the other vantages to probe as well, although nothing has failed
+     * A regular probe takes longer than usual. Asks the other agents to probe as well, although nothing has failed
      * yet.
      */
     private void suspectLate(Check check) {

@@ -2,14 +2,14 @@ package dev.trimtab.agent;
 
 import dev.trimtab.agent.link.DirectLink;
 import dev.trimtab.agent.link.GatewayLink;
+import dev.trimtab.agent.probe.AgentProber;
 import dev.trimtab.agent.probe.Prober;
 import dev.trimtab.agent.probe.UserLookup;
-import dev.trimtab.agent.probe.VantageProber;
 import dev.trimtab.dns.AbsoluteNames;
 import dev.trimtab.environment.Variable;
 import dev.trimtab.http.Proxies;
 import dev.trimtab.link.Enrolment;
-import dev.trimtab.link.message.VantageLink;
+import dev.trimtab.link.message.AgentLink;
 import dev.trimtab.result.FailureText;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
@@ -96,9 +96,9 @@ public final class AgentMain {
 
     private static Running start(AgentSettings settings, UnaryOperator<Prober> through) {
         InstantSource clock = InstantSource.system();
-        VantageProber prober = new VantageProber(settings.allowed(), clock);
+        AgentProber prober = new AgentProber(settings.allowed(), clock);
         prober.warmUp();
-        VantageLink link = link(settings);
+        AgentLink link = link(settings);
         Agent agent = new Agent(
                 settings.vantage(),
                 link,
@@ -107,14 +107,14 @@ public final class AgentMain {
                 clock.instant());
         agent.start();
         LOG.info(
-                "vantage {} started: TLS engine {}, link to the controllers {}",
+                "agent {} started: TLS engine {}, link to the controllers {}",
                 settings.vantage(),
                 prober.tlsEngine(),
                 settings.way());
         return new Running(agent, link);
     }
 
-    private record Running(Agent agent, VantageLink link) implements AutoCloseable {
+    private record Running(Agent agent, AgentLink link) implements AutoCloseable {
         @Override
         public void close() {
             agent.close();
@@ -139,7 +139,7 @@ public final class AgentMain {
     }
 
     /** With gateways no Hazelcast class is loaded. */
-    private static VantageLink link(AgentSettings settings) {
+    private static AgentLink link(AgentSettings settings) {
         return switch (settings.way()) {
             case AgentSettings.Way.Direct direct ->
                 DirectLink.connect(new DirectLink.Settings(

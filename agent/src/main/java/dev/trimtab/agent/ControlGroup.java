@@ -13,17 +13,17 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Checks whether this vantage has a working network, by probing reference hosts. Works in rounds: a failed probe of a
+ * Checks whether this agent has a working network, by probing reference hosts. Works in rounds: a failed probe of a
  * reference is repeated once, and the network works when at least half of the references answer. Not thread-safe; does
  * not read the clock.
  *
- * <p>A vantage that loses its network sees one CDN fail while the last result of the other is still good. Several such
- * vantages would be a quorum for a wrong failover. So a failed probe starts a round at once, and reports repeat the
+ * <p>An agent that loses its network sees one CDN fail while the last result of the other is still good. Several such
+ * agents would be a quorum for a wrong failover. So a failed probe starts a round at once, and reports repeat the
  * earlier state until it ends. A new process reports no target before its first round. There are no default hosts,
  * because an installation must not depend on hosts that its operators did not choose.
  *
  * <p>If controllers waited for the next report instead, every failover would take a second longer. The targets cannot
- * replace the references, because the vantage has probed only some of them at that moment. A vantage notices dropped
+ * replace the references, because the agent has probed only some of them at that moment. An agent notices dropped
  * packets after two timeouts.
  */
 final class ControlGroup {
@@ -85,7 +85,7 @@ final class ControlGroup {
 
     /**
      * Whether a failure elsewhere needs a new control round before it is reported, because the fault may be the
-     * vantage's own. Not while the control group is known to be unreachable.
+     * agent's own. Not while the control group is known to be unreachable.
      */
     boolean needsRound(Instant now) {
         return !group.isEmpty() && control != Control.LOST && (open || !now.isBefore(begun.plus(VALID_FOR)));

@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * The current results of this vantage: a tally for each assigned check that has been probed. While the control group is
+ * The current results of this agent: a tally for each assigned check that has been probed. While the control group is
  * being checked, reports repeat the results from before the check. Not thread-safe; does not read the clock.
  */
 final class CurrentView {

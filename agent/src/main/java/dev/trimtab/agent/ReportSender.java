@@ -1,7 +1,7 @@
 package dev.trimtab.agent;
 
 import dev.trimtab.core.observe.Report;
-import dev.trimtab.link.message.VantageLink;
+import dev.trimtab.link.message.AgentLink;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.ScheduledFuture;
@@ -28,7 +28,7 @@ final class ReportSender implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(ReportSender.class);
 
-    private final VantageLink link;
+    private final AgentLink link;
     private final Supplier<Report> view;
     private final Supplier<Instant> clock;
     private final ScheduledThreadPoolExecutor thread = Timers.one("reports");
@@ -40,7 +40,7 @@ final class ReportSender implements AutoCloseable {
     private Instant usedUntil;
 
     /** @param view builds the next report */
-    ReportSender(VantageLink link, Supplier<Report> view, Supplier<Instant> clock) {
+    ReportSender(AgentLink link, Supplier<Report> view, Supplier<Instant> clock) {
         this.link = link;
         this.view = view;
         this.clock = clock;

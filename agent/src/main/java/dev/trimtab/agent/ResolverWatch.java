@@ -22,7 +22,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Queries this vantage's own resolver for the steered names. Each name is queried again when its TTL has expired, so
+ * Queries this agent's own resolver for the steered names. Each name is queried again when its TTL has expired, so
  * that a change is noticed when users of this network get it.
  */
 final class ResolverWatch implements AutoCloseable {

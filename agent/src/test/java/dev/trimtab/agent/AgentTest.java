@@ -14,11 +14,11 @@ import dev.trimtab.core.observe.ProbeResult;
 import dev.trimtab.core.observe.Report;
 import dev.trimtab.core.spec.FailureClass;
 import dev.trimtab.core.spec.ProbeKind;
+import dev.trimtab.link.message.AgentLink;
 import dev.trimtab.link.message.Assignment;
 import dev.trimtab.link.message.Check;
 import dev.trimtab.link.message.ProbeRequest;
 import dev.trimtab.link.message.Suspicion;
-import dev.trimtab.link.message.VantageLink;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -274,7 +274,7 @@ class AgentTest {
         public void close() {}
     }
 
-    private static Agent agent(VantageLink link, Prober prober) {
+    private static Agent agent(AgentLink link, Prober prober) {
         return new Agent(FRA, link, prober, (name, type) -> new UserLookup.Result.NoAnswer(), Instant.now());
     }
 }

@@ -1,17 +1,17 @@
 package dev.trimtab.agent;
 
 import dev.trimtab.core.observe.Report;
+import dev.trimtab.link.message.AgentLink;
 import dev.trimtab.link.message.Assignment;
 import dev.trimtab.link.message.ProbeEvidence;
 import dev.trimtab.link.message.ProbeRequest;
 import dev.trimtab.link.message.Suspicion;
-import dev.trimtab.link.message.VantageLink;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 
 /** A link that stores everything that is sent. */
-final class MemoryLink implements VantageLink {
+final class MemoryLink implements AgentLink {
     final List<Report> reports = new CopyOnWriteArrayList<>();
     final List<Suspicion> suspicions = new CopyOnWriteArrayList<>();
     final List<Consumer<Assignment>> listeners = new CopyOnWriteArrayList<>();

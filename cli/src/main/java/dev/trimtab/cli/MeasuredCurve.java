@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * How the resolvers of the vantages followed a live drill.
+ * How the resolvers of the agents followed a live drill.
  *
  * @param run id of the drill run
  * @param points not empty, the oldest first

@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
-/** Prints an overview: the most urgent problem, the other problems, all targets and all vantages. */
+/** Prints an overview: the most urgent problem, the other problems, all targets and all agents. */
 final class StatusText {
     /** Begins the part of an advice that stands below its command: an alternative, or the next step. */
     private static final Pattern AFTER_COMMAND = Pattern.compile("^, (?=or )|[,;] (?=then )");

@@ -279,7 +279,7 @@ public final class TrimtabCli implements Runnable {
             footer = {"", "Example: trimtab provider check www.example.com --config trimtab.yaml"})
     static final class ProviderCommand extends CommandGroup {}
 
-    /** Sets up vantages. */
+    /** Sets up agents. */
     @Command(
             name = "vantage",
             description =

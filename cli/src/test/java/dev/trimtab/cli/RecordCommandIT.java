@@ -228,7 +228,7 @@ class RecordCommandIT {
                 .contains("contains none of the recorded names");
     }
 
-    /** Whether a vantage's probe of a CDN fails. */
+    /** Whether an agent's probe of a CDN fails. */
     private interface Faults {
         boolean fail(String vantage, String cdn);
     }
@@ -241,7 +241,7 @@ class RecordCommandIT {
         return true;
     }
 
-    /** The reports of all vantages for one second. */
+    /** The reports of all agents for one second. */
     private void report(Faults faults) {
         report(api, faults);
     }

@@ -7,6 +7,8 @@ import dev.trimtab.config.ConfigResult;
 import dev.trimtab.config.ConfigWatch;
 import dev.trimtab.config.Problem;
 import dev.trimtab.config.StartConfiguration;
+import dev.trimtab.controller.cluster.AgentAddresses;
+import dev.trimtab.controller.cluster.AgentInlet;
 import dev.trimtab.controller.cluster.AssignmentPublisher;
 import dev.trimtab.controller.cluster.ClusterFeed;
 import dev.trimtab.controller.cluster.ClusterMac;
@@ -15,8 +17,6 @@ import dev.trimtab.controller.cluster.EvidenceStore;
 import dev.trimtab.controller.cluster.PeerControllers;
 import dev.trimtab.controller.cluster.Refusals;
 import dev.trimtab.controller.cluster.SuspicionRelay;
-import dev.trimtab.controller.cluster.VantageAddresses;
-import dev.trimtab.controller.cluster.VantageInlet;
 import dev.trimtab.controller.enrol.Enrolling;
 import dev.trimtab.controller.enrol.Enrolling.OwnGateway;
 import dev.trimtab.controller.enrol.OwnCertificates;
@@ -161,7 +161,7 @@ final class Controller implements AutoCloseable {
         environment.ownCertificates().ifPresent(own -> keepRenewed(own, vertx));
 
         ClusterMember member = closing(ClusterMember.start(environment.cluster()));
-        VantageAddresses addresses = new VantageAddresses();
+        AgentAddresses addresses = new AgentAddresses();
         ClusterMac mac = environment.clusterKey().isPresent()
                 ? ClusterMac.read(environment.clusterKey().get())
                 : ClusterMac.forSingleController(state.resolve("cluster.key"));
@@ -226,7 +226,7 @@ final class Controller implements AutoCloseable {
                 },
                 clock));
         wakeup.connect(thread);
-        KnownVantages vantages = closing(new KnownVantages(
+        KnownAgents vantages = closing(new KnownAgents(
                 spec,
                 addresses,
                 store.enrolledKeys(),
@@ -324,7 +324,7 @@ final class Controller implements AutoCloseable {
             closing(Gateway.start(
                     vertx,
                     environment.gateway().get(),
-                    new VantageInlet(member, feed, assignments, relay, evidence, refusals, addresses),
+                    new AgentInlet(member, feed, assignments, relay, evidence, refusals, addresses),
                     new CertificateExpiryEvents("gateway", journal, metrics::certificate, clock),
                     environment
                             .issuer()
@@ -554,7 +554,7 @@ final class Controller implements AutoCloseable {
             AssignmentPublisher assignments,
             EmbeddedZoneReplication copies,
             Providers providers,
-            KnownVantages vantages,
+            KnownAgents vantages,
             ClockWatch clocks) {
         List<String> troubles = new ArrayList<>(configuration.troubles());
         member.trouble().ifPresent(troubles::add);

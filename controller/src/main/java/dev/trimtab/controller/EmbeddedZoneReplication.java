@@ -1,11 +1,11 @@
 package dev.trimtab.controller;
 
+import dev.trimtab.controller.cluster.AgentAddresses;
 import dev.trimtab.controller.cluster.ClusterMac;
 import dev.trimtab.controller.cluster.ClusterMember;
 import dev.trimtab.controller.cluster.ClusterZoneSync;
 import dev.trimtab.controller.cluster.PeerControllers;
 import dev.trimtab.controller.cluster.StoreZoneSync;
-import dev.trimtab.controller.cluster.VantageAddresses;
 import dev.trimtab.controller.cluster.ZoneSyncErrors;
 import dev.trimtab.controller.publish.Providers;
 import dev.trimtab.core.port.Leadership;
@@ -34,7 +34,7 @@ final class EmbeddedZoneReplication implements AutoCloseable {
 
     /**
      * @param store a second path for replication beside the cluster, if several controllers share the store
-     * @param addresses of vantages, which the controllers exchange
+     * @param addresses of agents, which the controllers exchange
      * @return what is known about the other controllers
      */
     PeerControllers start(
@@ -44,7 +44,7 @@ final class EmbeddedZoneReplication implements AutoCloseable {
             Providers providers,
             Leadership leadership,
             Optional<ZoneCopies> store,
-            VantageAddresses addresses) {
+            AgentAddresses addresses) {
         ClusterZoneSync zones = new ClusterZoneSync(member, mac, environment.owner(), troubles, providers::zones);
         clusterSync = zones;
         zones.start();

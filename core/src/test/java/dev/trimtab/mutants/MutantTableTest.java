@@ -48,7 +48,7 @@ class MutantTableTest {
     void a_test_must_fail_without_its_decision() throws IOException {
         Mutant needed = mutant("TargetEvaluation.challengedByMinority -> false", REPUTATION);
         Mutant harmless = mutant("TargetEvaluation.challengedByMinority -> true", REPUTATION);
-        Mutant unrelated = mutant("VantageState.muted -> argument", REPUTATION);
+        Mutant unrelated = mutant("AgentState.muted -> argument", REPUTATION);
         TestRun run = new TestRun(MODULE, List.of(needed, harmless, unrelated));
 
         assertThat(run.of(needed).verdict()).isEqualTo(TestRun.Verdict.RED);

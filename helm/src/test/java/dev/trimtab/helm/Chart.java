@@ -34,12 +34,12 @@ record Chart(List<String> values, String kubernetes, String release) {
         return new Chart(List.of(read(FOLDER.resolve("ci/" + name + "-values.yaml"))), NEWEST, "trimtab");
     }
 
-    /** One controller and one vantage. */
+    /** One controller and one agent. */
     static Chart one() {
         return example("one");
     }
 
-    /** Three controllers with PostgreSQL, and two vantages. */
+    /** Three controllers with PostgreSQL, and two agents. */
     static Chart three() {
         return example("three");
     }

@@ -12,7 +12,7 @@ final class TestConfiguration {
 
     /**
      * @param port the port of both edges
-     * @param networks the quorum; each vantage is in another network
+     * @param networks the quorum; each agent is in another network
      */
     static String between(String alpha, String beta, int port, int networks, Secrets secrets, List<String> vantages) {
         String vantageEntries = IntStream.range(0, vantages.size())

@@ -45,7 +45,7 @@ class ValuesTableTest {
         GeneratedFile.check(PAGE, expected);
     }
 
-    /** The groups with a comment above a value, and the value. Vantages and alerts have one row each. */
+    /** The groups with a comment above a value, and the value. Agents and alerts have one row each. */
     private Stream<String> withParents(String path) {
         String shown = path.replaceFirst("^(vantages)\\[].*|^(prometheusRule\\.alerts\\.\\w+).*", "$1$2");
         return Stream.concat(

@@ -17,11 +17,11 @@ import com.hazelcast.map.listener.EntryUpdatedListener;
 import com.hazelcast.topic.ITopic;
 import dev.trimtab.core.name.VantageId;
 import dev.trimtab.core.observe.Report;
+import dev.trimtab.link.message.AgentLink;
 import dev.trimtab.link.message.Assignment;
 import dev.trimtab.link.message.ProbeEvidence;
 import dev.trimtab.link.message.ProbeRequest;
 import dev.trimtab.link.message.Suspicion;
-import dev.trimtab.link.message.VantageLink;
 import java.net.InetSocketAddress;
 import java.security.PrivateKey;
 import java.security.PublicKey;
@@ -39,10 +39,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Connects to the controllers as a Hazelcast client. For vantages inside the controllers' trusted network. Received
- * messages must carry the controller's signature; sent messages are signed by the vantage.
+ * Connects to the controllers as a Hazelcast client. For agents inside the controllers' trusted network. Received
+ * messages must carry the controller's signature; sent messages are signed by the agent.
  */
-public final class DirectLink implements VantageLink {
+public final class DirectLink implements AgentLink {
     /**
      * Addresses and keys of the link.
      *
@@ -144,7 +144,7 @@ public final class DirectLink implements VantageLink {
         try {
             topic.publishAsync(sealing.suspicion(suspicion));
         } catch (HazelcastException | IllegalStateException notArrived) {
-            // The other vantages notice the failure with their next regular probe.
+            // The other agents notice the failure with their next regular probe.
             LOG.debug("suspicion for {} was not sent: {}", suspicion.target(), notArrived.toString());
         }
     }

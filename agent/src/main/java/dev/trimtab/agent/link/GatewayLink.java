@@ -5,6 +5,7 @@ import dev.trimtab.core.name.VantageId;
 import dev.trimtab.core.observe.Report;
 import dev.trimtab.http.Proxies;
 import dev.trimtab.link.TlsFiles;
+import dev.trimtab.link.message.AgentLink;
 import dev.trimtab.link.message.Assignment;
 import dev.trimtab.link.message.LinkCodec;
 import dev.trimtab.link.message.LinkMessage;
@@ -12,7 +13,6 @@ import dev.trimtab.link.message.ProbeEvidence;
 import dev.trimtab.link.message.ProbeRequest;
 import dev.trimtab.link.message.SignedMessage;
 import dev.trimtab.link.message.Suspicion;
-import dev.trimtab.link.message.VantageLink;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.http.ClientWebSocket;
@@ -48,7 +48,7 @@ import org.slf4j.LoggerFactory;
  * Connects to one of the controllers' gateways at a time, over mutual TLS 1.3. Switches to the next gateway when the
  * current one fails. After a certificate file is renewed, it opens a new connection before it closes the old one.
  */
-public final class GatewayLink implements VantageLink {
+public final class GatewayLink implements AgentLink {
     /**
      * Addresses and keys of the link.
      *

@@ -89,7 +89,7 @@ final class Inbox implements AutoCloseable {
     }
 
     /**
-     * Processes a signed message that should contain another vantage's suspicion or a probe request. Call it on the
+     * Processes a signed message that should contain another agent's suspicion or a probe request. Call it on the
      * link's thread.
      */
     void receive(byte[] sealed) {

@@ -5,18 +5,18 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * Spreads probes over the interval. The vantages of a check probe one after another at equal distances, and each
- * vantage scatters its checks within its slot, so that neither a target nor this machine gets all probes at once.
+ * Spreads probes over the interval. The agents of a check probe one after another at equal distances, and each
+ * agent scatters its checks within its slot, so that neither a target nor this machine gets all probes at once.
  */
 public final class ProbePhase {
     private ProbePhase() {}
 
     /**
-     * Offset of this vantage's probes from each multiple of the interval since 1970. It is the same after a restart.
+     * Offset of this agent's probes from each multiple of the interval since 1970. It is the same after a restart.
      */
     public static Duration phase(CheckId check, Duration interval, int turn, int vantages) {
         long slotNanos = interval.toNanos() / vantages;
-        // All vantages use the same scatter, so the distance between them remains interval / vantages.
+        // All agents use the same scatter, so the distance between them remains interval / agents.
         long scatterNanos = Math.floorMod(mix(check.toString()), Math.max(1, slotNanos));
         return Duration.ofNanos(interval.toNanos() * turn / vantages + scatterNanos);
     }

@@ -60,7 +60,7 @@ public final class ProbeScheduler {
     /**
      * A probe to start now.
      *
-     * @param lateInterval whether it runs in parallel to a regular probe that is slower than usual; the other vantages
+     * @param lateInterval whether it runs in parallel to a regular probe that is slower than usual; the other agents
      *     should then probe, too
      * @param destination whether it was triggered by a failure of another target of the name; controllers wait for its
      *     result
@@ -71,7 +71,7 @@ public final class ProbeScheduler {
             Comparator.comparing(Due::at).thenComparing(Due::check);
 
     /**
-     * The vantages spread the probes that follow a suspicion over this fraction of the interval, so that they do not
+     * The agents spread the probes that follow a suspicion over this fraction of the interval, so that they do not
      * hit a failing edge at once.
      */
     private static final int JITTER_PARTS = 50;
@@ -391,8 +391,8 @@ public final class ProbeScheduler {
     }
 
     /**
-     * Another vantage reports a failing target: probes each of its checks once, at most once per half interval. The
-     * vantages do so one after another, in the order of their positions, within a fiftieth of the interval.
+     * Another agent reports a failing target: probes each of its checks once, at most once per half interval. The
+     * agents do so one after another, in the order of their positions, within a fiftieth of the interval.
      */
     public void suspicionReceived(TargetId target, Instant now) {
         for (Entry entry : entries.values()) {

@@ -19,7 +19,7 @@ record SmoothedDuration(long meanMicros, long deviationMicros) {
      */
     static final Duration MARGIN_MIN = Duration.ofMillis(50);
 
-    /** The same for a probe that follows another vantage's suspicion. It sends no suspicion, so a wrong guess costs only one more probe. */
+    /** The same for a probe that follows another agent's suspicion. It sends no suspicion, so a wrong guess costs only one more probe. */
     static final Duration MARGIN_MIN_SUSPECTED = Duration.ofMillis(5);
 
     private static final int MEAN_WEIGHT = 8;

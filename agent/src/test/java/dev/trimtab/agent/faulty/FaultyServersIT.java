@@ -2,10 +2,10 @@ package dev.trimtab.agent.faulty;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.trimtab.agent.probe.AgentProber;
 import dev.trimtab.agent.probe.AllowedRanges;
 import dev.trimtab.agent.probe.HttpProbers;
 import dev.trimtab.agent.probe.Prober.ProbeResultWithEvidence;
-import dev.trimtab.agent.probe.VantageProber;
 import dev.trimtab.core.observe.ProbeResult;
 import dev.trimtab.link.message.Decoding;
 import dev.trimtab.link.message.EvidenceCodec;
@@ -20,8 +20,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Each faulty server gives the expected outcome, with evidence of limited size. */
 class FaultyServersIT {
-    private static final VantageProber PROBER =
-            new VantageProber(AllowedRanges.of("127.0.0.0/8"), InstantSource.system());
+    private static final AgentProber PROBER = new AgentProber(AllowedRanges.of("127.0.0.0/8"), InstantSource.system());
 
     @TempDir
     private static Path folder;

@@ -2,9 +2,9 @@ package dev.trimtab.agent.faulty;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.trimtab.agent.probe.AgentProber;
 import dev.trimtab.agent.probe.AllowedRanges;
 import dev.trimtab.agent.probe.Prober.ProbeResultWithEvidence;
-import dev.trimtab.agent.probe.VantageProber;
 import dev.trimtab.core.observe.Outcome;
 import dev.trimtab.core.observe.ProbeResult;
 import io.netty.util.internal.PlatformDependent;
@@ -55,7 +55,7 @@ class FaultyServersSoakIT {
     @Test
     void memory_use_is_constant_and_no_probe_is_late() throws Exception {
         try (FaultyServers servers = new FaultyServers(folder);
-                VantageProber prober = new VantageProber(AllowedRanges.of("127.0.0.0/8"), InstantSource.system())) {
+                AgentProber prober = new AgentProber(AllowedRanges.of("127.0.0.0/8"), InstantSource.system())) {
             prober.warmUp();
             probe(servers, prober, RUN.dividedBy(3));
             long[] before = memory();
@@ -85,7 +85,7 @@ class FaultyServersSoakIT {
     @Test
     void a_probe_that_never_ends_is_late_and_does_not_delay_others() throws Exception {
         try (FaultyServers servers = new FaultyServers(folder);
-                VantageProber prober = new VantageProber(AllowedRanges.of("127.0.0.0/8"), InstantSource.system())) {
+                AgentProber prober = new AgentProber(AllowedRanges.of("127.0.0.0/8"), InstantSource.system())) {
             TimeoutMonitor monitor = new TimeoutMonitor(prober, servers.healthy());
 
             assertThat(monitor.inTime(new CompletableFuture<>()).get(5, TimeUnit.MINUTES))
@@ -96,7 +96,7 @@ class FaultyServersSoakIT {
         }
     }
 
-    private void probe(FaultyServers servers, VantageProber prober, Duration time) throws InterruptedException {
+    private void probe(FaultyServers servers, AgentProber prober, Duration time) throws InterruptedException {
         Semaphore room = new Semaphore(CONCURRENT_MAX);
         TimeoutMonitor monitor = new TimeoutMonitor(prober, servers.healthy());
         List<FaultyServers.Server> all = servers.servers();

@@ -34,7 +34,7 @@ import java.util.stream.IntStream;
  * <p>Assignments are calculated when they are first needed, and share their checks. Thread-safe.
  */
 public final class Assignments {
-    /** Controllers must recognise a vantage's assignment for each combination of live members of its team. */
+    /** Controllers must recognise an agent's assignment for each combination of live members of its team. */
     public static final int TEAM_MAX = 4;
 
     /** What all controllers of a cluster understand. Each level includes those before it. */
@@ -42,12 +42,12 @@ public final class Assignments {
         FIRST_VERSION,
         /** Sorry pages are probed. */
         SORRY_PAGES,
-        /** Before this level, each vantage of a network with several teams probes everything. */
+        /** Before this level, each agent of a network with several teams probes everything. */
         TEAMS
     }
 
     /**
-     * All targets of a name are probed by the same vantages. With one CDN only, a vantage could not tell an outage from a fault of
+     * All targets of a name are probed by the same agents. With one CDN only, an agent could not tell an outage from a fault of
      * its own.
      */
     private record Name(SteeredName name, int replicas, List<Check> checks) {}
@@ -98,7 +98,7 @@ public final class Assignments {
                 .map(CdnSpec::id)
                 .collect(Collectors.toUnmodifiableSet());
         this.shared = names.stream().anyMatch(name -> name.replicas() != DetectSpec.ALL);
-        // The vantages of a network follow each other, so its probes of a name keep their time when one replaces
+        // The agents of a network follow each other, so its probes of a name keep their time when one replaces
         // another.
         Comparator<VantageSpec> byNetwork = Comparator.comparing(VantageSpec::region)
                 .thenComparingLong(one -> one.network().asn());
@@ -117,7 +117,7 @@ public final class Assignments {
                 });
     }
 
-    /** Vantages with similar names often run side by side, so they are dealt to different teams. */
+    /** Agents with similar names often run side by side, so they are dealt to different teams. */
     private static List<List<VantageId>> teams(List<VantageId> network) {
         int count = Math.ceilDiv(network.size(), TEAM_MAX);
         return IntStream.range(0, count)
@@ -127,7 +127,7 @@ public final class Assignments {
                 .toList();
     }
 
-    /** Whether assignments depend on which vantages are live. */
+    /** Whether assignments depend on which agents are live. */
     public boolean shared() {
         return shared;
     }
@@ -147,9 +147,9 @@ public final class Assignments {
     }
 
     /**
-     * The checks of a vantage, however many they are.
+     * The checks of an agent, however many they are.
      *
-     * @param live the vantage itself always counts as live, so that it gets checks before its first report
+     * @param live the agent itself always counts as live, so that it gets checks before its first report
      */
     public List<Check> checks(VantageId vantage, Set<VantageId> live) {
         return checks(division(vantage, live, Level.TEAMS));
@@ -173,8 +173,8 @@ public final class Assignments {
     }
 
     /**
-     * The assignment with this digest among all that the vantage can have, the likeliest first. That can take seconds with many
-     * checks. Their digests are remembered, so another search for the same vantage is quick.
+     * The assignment with this digest among all that the agent can have, the likeliest first. That can take seconds with many
+     * checks. Their digests are remembered, so another search for the same agent is quick.
      */
     public Optional<Assignment> possible(VantageId vantage, String digest) {
         if (!teams.containsKey(vantage)) {
@@ -286,7 +286,7 @@ public final class Assignments {
         return ahead < name.replicas();
     }
 
-    /** The team of the vantage with the highest score, so that each team gets names by its size. */
+    /** The team of the agent with the highest score, so that each team gets names by its size. */
     private static List<VantageId> teamOf(long ofName, List<List<VantageId>> teams) {
         List<VantageId> best = teams.getFirst();
         long highest = 0;

@@ -24,8 +24,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Probes of the control group: reference hosts that have nothing to do with the steered names. They show whether a
- * vantage itself works.
+ * Probes of the control group: reference hosts that have nothing to do with the steered names. They show whether an
+ * agent itself works.
  */
 public final class ControlChecks {
     /** Interval of each probe while nothing fails. */
@@ -47,7 +47,7 @@ public final class ControlChecks {
      * Creates one check for each URL.
      *
      * @param urls {@code http(s)://host[:port]/path}, already validated
-     * @param probes the vantage's other checks. If all of them use IPv6, the control group does, too
+     * @param probes the agent's other checks. If all of them use IPv6, the control group does, too
      */
     static List<Check> of(List<String> urls, List<Check> probes) {
         boolean ipv6 = !probes.isEmpty()

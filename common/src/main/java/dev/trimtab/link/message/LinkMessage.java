@@ -1,6 +1,6 @@
 package dev.trimtab.link.message;
 
-/** Messages between a vantage and a gateway: signed envelopes and the replies to them. */
+/** Messages between an agent and a gateway: signed envelopes and the replies to them. */
 public sealed interface LinkMessage {
     /**
      * A signed message of either side.

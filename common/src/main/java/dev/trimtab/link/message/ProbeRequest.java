@@ -3,7 +3,7 @@ package dev.trimtab.link.message;
 import dev.trimtab.core.name.TargetId;
 import java.util.Optional;
 
-/** Requests that every vantage probes a target now and sends the evidence. */
+/** Requests that every agent probes a target now and sends the evidence. */
 public record ProbeRequest(TargetId target) {
     private static final int VERSION = 1;
 

@@ -165,7 +165,7 @@ public final class ReportCodec {
     /**
      * Decodes a report.
      *
-     * @param assignments finds the assignments that the vantage may still be reporting on, by digest
+     * @param assignments finds the assignments that the agent may still be reporting on, by digest
      */
     public static Decoding<Report> decode(byte[] bytes, Function<String, Optional<Assignment>> assignments) {
         return ByteReader.decode("report", bytes, BYTES_MAX, packed -> {

@@ -23,13 +23,13 @@ public final class SignedMessage {
     public enum Kind {
         REPORT,
         ASSIGNMENT,
-        /** A {@link Suspicion} from a vantage to the controllers. */
+        /** A {@link Suspicion} from an agent to the controllers. */
         SUSPICION,
-        /** The same suspicion, checked and forwarded by a controller to the vantages. */
+        /** The same suspicion, checked and forwarded by a controller to the agents. */
         RELAYED_SUSPICION,
-        /** {@link ProbeEvidence} from a vantage to the controllers. */
+        /** {@link ProbeEvidence} from an agent to the controllers. */
         EVIDENCE,
-        /** A {@link ProbeRequest} from a controller to the vantages. */
+        /** A {@link ProbeRequest} from a controller to the agents. */
         PROBE_REQUEST
     }
 

@@ -6,12 +6,12 @@ import dev.trimtab.core.spec.DetectSpec;
 import java.util.Optional;
 
 /**
- * Tells the other vantages that a target has just failed at one vantage. They probe it at once instead of waiting for
+ * Tells the other agents that a target has just failed at one agent. They probe it at once instead of waiting for
  * their next interval. Their votes depend only on their own results.
  */
 public record Suspicion(VantageId by, TargetId target) {
     /**
-     * Controllers accept this many suspicions per second from one vantage on average. A vantage that sends more is faulty
+     * Controllers accept this many suspicions per second from one agent on average. An agent that sends more is faulty
      * itself.
      */
     public static final int ACCEPTED_PER_SECOND = 2 * DetectSpec.SUSPICIONS_PER_SECOND;
@@ -20,7 +20,7 @@ public record Suspicion(VantageId by, TargetId target) {
     public static final int ACCEPTED_BURST = 2 * ACCEPTED_PER_SECOND;
 
     /**
-     * A vantage sends at most this many suspicions per second. Half of what is accepted, so that differing clocks cause no
+     * An agent sends at most this many suspicions per second. Half of what is accepted, so that differing clocks cause no
      * losses.
      */
     public static final int SENT_PER_SECOND = ACCEPTED_PER_SECOND / 2;

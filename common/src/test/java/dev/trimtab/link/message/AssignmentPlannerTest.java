@@ -362,7 +362,7 @@ final class AssignmentPlannerTest {
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    /** Forty names with one target each. Three vantages are in one network, the fourth in another. */
+    /** Forty names with one target each. Three agents are in one network, the fourth in another. */
     private static Spec shared(int replicas) {
         ProbeId page = new ProbeId("page");
         SpecBuilder spec = Specs.empty()

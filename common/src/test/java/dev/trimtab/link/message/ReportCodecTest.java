@@ -43,7 +43,7 @@ final class ReportCodecTest {
             "0263604e2b4a6c68583273b531bb428a99a9a149526a4a8a654a625aa28169629a8985b99981459a"
                     + "89799271b2590a2313031383180317031313230303906480d00c0c1f18e703255918d818381826f8b53b301b1918309b1a180000";
 
-    /** The same observations in version 3, which adds the answers of the vantage's resolver. */
+    /** The same observations in version 3, which adds the answers of the agent's resolver. */
     private static final String VERSION_3 =
             "0363604e2b4a6c68583273b531bb428a99a9a149526a4a8a654a625aa28169629a8985b99981459a"
                     + "89799271b2590a2313031383180317031313230303906480d00c0c1f18e703255918d818381826f8b53b301b1918309b1a1830b20000";

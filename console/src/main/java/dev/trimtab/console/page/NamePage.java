@@ -19,7 +19,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** One name: its shares and health over time, what happens next, and what the vantages saw. */
+/** One name: its shares and health over time, what happens next, and what the agents saw. */
 public record NamePage(
         Answers.Name name,
         String span,
@@ -138,7 +138,7 @@ public record NamePage(
         return newest(one -> one.outcome().equals("pass"));
     }
 
-    /** One probe for each CDN, by vantage. */
+    /** One probe for each CDN, by agent. */
     private SortedMap<String, List<Evidence>> newest(Predicate<Evidence> which) {
         Map<String, Evidence> newest = new TreeMap<>();
         evidence.get().items().stream().filter(which).forEach(one -> {

@@ -10,7 +10,7 @@ public sealed interface Page
                 TimelinePage,
                 DrillsPage,
                 DrillPage,
-                VantagesPage,
+                AgentsPage,
                 HandoverPage,
                 FormPage,
                 ReviewPage {
@@ -22,7 +22,7 @@ public sealed interface Page
             case TimelinePage timeline -> "Timeline";
             case DrillsPage drills -> "Drills";
             case DrillPage drill -> Words.drill(drill.run().drill());
-            case VantagesPage vantages -> "Agents and providers";
+            case AgentsPage vantages -> "Agents and providers";
             case HandoverPage handover -> "Handover";
             case FormPage form -> form.form().title();
             case ReviewPage review -> review.effect().question();
@@ -37,7 +37,7 @@ public sealed interface Page
             case TimelinePage timeline -> "timeline";
             case DrillsPage drills -> "drills";
             case DrillPage drill -> "drills";
-            case VantagesPage vantages -> "vantages";
+            case AgentsPage vantages -> "vantages";
             case NamePage name -> "";
             case HandoverPage handover -> "";
             case FormPage form -> "";

@@ -59,13 +59,13 @@ public final class AssignmentPublisher implements AutoCloseable {
     /** An overwritten assignment is restored after this time at the latest. */
     static final long REPUBLISH_SECONDS = 5;
 
-    /** How often to check which vantages are live. */
+    /** How often to check which agents are live. */
     static final long LIVE_EVERY_MILLIS = 100;
 
     /** With a longer pause between two of these checks, this process was stopped or overloaded, and reports may wait unread. */
     private static final Duration STALLED_FROM = Duration.ofSeconds(1);
 
-    /** Up to this many checks, all possible assignments of a vantage are calculated while its report waits. */
+    /** Up to this many checks, all possible assignments of an agent are calculated while its report waits. */
     static final int SEARCHED_AT_ONCE_MAX = 2_000;
 
     private static final Logger LOG = LoggerFactory.getLogger(AssignmentPublisher.class);
@@ -78,12 +78,12 @@ public final class AssignmentPublisher implements AutoCloseable {
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
     private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().name("assignments").daemon().factory());
-    /** A thread of its own, because a search must not delay the replacement of a lost vantage. It drops tasks once it is closed. */
+    /** A thread of its own, because a search must not delay the replacement of a lost agent. It drops tasks once it is closed. */
     private final ExecutorService search = new ScheduledThreadPoolExecutor(
             1,
             Thread.ofPlatform().name("assignment-search").daemon().factory(),
             new ThreadPoolExecutor.DiscardPolicy());
-    /** Each vantage has at most one search, whatever it reports. */
+    /** Each agent has at most one search, whatever it reports. */
     private final Set<VantageId> searched = ConcurrentHashMap.newKeySet();
     /** Of the last configurations, the newest first. */
     private volatile List<Assignments> kept = List.of();
@@ -92,7 +92,7 @@ public final class AssignmentPublisher implements AutoCloseable {
     private volatile Optional<String> trouble = Optional.empty();
     private volatile Supplier<Map<VantageId, Instant>> reportTimes = Map::of;
     // The fields below are guarded by this object's lock.
-    private final LiveVantages vantages = new LiveVantages();
+    private final LiveAgents vantages = new LiveAgents();
     private Optional<Spec> current = Optional.empty();
     private Set<VantageId> live = Set.of();
     private long watchedNanos = System.nanoTime();
@@ -134,13 +134,13 @@ public final class AssignmentPublisher implements AutoCloseable {
                 REPUBLISH_SECONDS,
                 TimeUnit.SECONDS);
         thread.scheduleWithFixedDelay(
-                new RepeatedTask("checking which vantages are live", this::watchLive),
+                new RepeatedTask("checking which agents are live", this::watchLive),
                 LIVE_EVERY_MILLIS,
                 LIVE_EVERY_MILLIS,
                 TimeUnit.MILLISECONDS);
     }
 
-    /** Sets the source of the newest report times, which show which vantages are live. */
+    /** Sets the source of the newest report times, which show which agents are live. */
     public void connect(Supplier<Map<VantageId, Instant>> newest) {
         reportTimes = newest;
     }
@@ -164,7 +164,7 @@ public final class AssignmentPublisher implements AutoCloseable {
     }
 
     /**
-     * How long a returning vantage needs until its probes have a result. Until then, the others keep probing in its
+     * How long a returning agent needs until its probes have a result. Until then, the others keep probing in its
      * place.
      */
     private static Duration settlingTime(Spec spec) {
@@ -206,14 +206,14 @@ public final class AssignmentPublisher implements AutoCloseable {
                 : Assignments.Level.FIRST_VERSION;
     }
 
-    /** Divides the names again when a vantage failed or returned. */
+    /** Divides the names again when an agent failed or returned. */
     private synchronized void watchLive() {
         if (!kept.getFirst().shared()) {
             return;
         }
         Map<VantageId, Instant> newest = reportTimes.get();
         Instant now = clock.instant();
-        if (LiveVantages.allSilent(now, newest)) {
+        if (LiveAgents.allSilent(now, newest)) {
             vantages.awaitReports(now);
         } else if (System.nanoTime() - watchedNanos > STALLED_FROM.toNanos()) {
             vantages.awaitReportsOnce(now);
@@ -221,13 +221,13 @@ public final class AssignmentPublisher implements AutoCloseable {
         watchedNanos = System.nanoTime();
         Set<VantageId> next = vantages.at(now, newest);
         if (!next.equals(live)) {
-            LOG.info("Live vantages changed to {} from {}: dividing the shared names among them again", next, live);
+            LOG.info("Live agents changed to {} from {}: dividing the shared names among them again", next, live);
             live = next;
             seal(current.orElseThrow());
         }
     }
 
-    /** A vantage that cannot take over all names of its lost neighbours keeps probing its own. */
+    /** An agent that cannot take over all names of its lost neighbours keeps probing its own. */
     private void seal(Spec spec) {
         Assignments assignments = kept.getFirst();
         Set<VantageId> all = spec.vantages().keySet();
@@ -245,7 +245,7 @@ public final class AssignmentPublisher implements AutoCloseable {
         sealed = fresh;
         trouble = overloaded.stream()
                 .findFirst()
-                .map(vantage -> "Some targets are not probed: the assignment of vantage " + vantage
+                .map(vantage -> "Some targets are not probed: the assignment of agent " + vantage
                         + (overloaded.size() == 1 ? "" : " and of " + (overloaded.size() - 1) + " more")
                         + " would exceed " + AssignmentCodec.CHECKS_MAX + " checks or "
                         + (SignedMessage.PAYLOAD_BYTES_MAX >> 20)
@@ -267,12 +267,12 @@ public final class AssignmentPublisher implements AutoCloseable {
                                         key, SignedMessage.Kind.ASSIGNMENT, "controller", clock.instant(), payload))));
     }
 
-    /** Why some vantages do not get all their checks; empty when they do. */
+    /** Why some agents do not get all their checks; empty when they do. */
     public Optional<String> trouble() {
         return trouble;
     }
 
-    /** The signed assignment of a vantage, for delivery through the gateway. */
+    /** The signed assignment of an agent, for delivery through the gateway. */
     Optional<byte[]> sealed(VantageId vantage) {
         return Optional.ofNullable(sealed.get(vantage)).map(Sealed::bytes);
     }
@@ -295,7 +295,7 @@ public final class AssignmentPublisher implements AutoCloseable {
             search.execute(new RepeatedTask("searching the assignment of a report", () -> {
                 try {
                     first(kept, one -> one.possible(vantage, digest))
-                            .ifPresent(one -> LOG.debug("found assignment {} of vantage {}", digest, vantage));
+                            .ifPresent(one -> LOG.debug("found assignment {} of agent {}", digest, vantage));
                 } finally {
                     searched.remove(vantage);
                 }
@@ -328,7 +328,7 @@ public final class AssignmentPublisher implements AutoCloseable {
                 member.assignments().set(vantage.value(), one.bytes());
             } catch (HazelcastException | IllegalStateException notPublished) {
                 LOG.warn(
-                        "Cannot publish the assignment of vantage {}; retrying in {} s: {}",
+                        "Cannot publish the assignment of agent {}; retrying in {} s: {}",
                         vantage,
                         REPUBLISH_SECONDS,
                         notPublished.toString());

@@ -29,11 +29,11 @@ final class ClusterConfig {
     /** Attribute of members that understand reports on sorry pages. The first versions lack it. */
     static final String PROBES_SORRY_PAGES = "trimtab.probes-sorry-pages";
 
-    /** Attribute of members that understand reports of vantages that share names in several teams. */
+    /** Attribute of members that understand reports of agents that share names in several teams. */
     static final String DIVIDES_AMONG_TEAMS = "trimtab.divides-among-teams";
 
     /**
-     * Size limit of each map on one member, in megabytes. Assignments of 30 vantages with 5 000 checks stay below it.
+     * Size limit of each map on one member, in megabytes. Assignments of 30 agents with 5 000 checks stay below it.
      */
     private static final int MAP_MEGABYTES_MAX = 48;
 
@@ -41,7 +41,7 @@ final class ClusterConfig {
 
     /**
      * Limit of events that wait for one event thread. Our listeners handle one in less than a millisecond, and thirty
-     * vantages send some dozens a second, so this covers a pause of several seconds. Hazelcast's default of a million
+     * agents send some dozens a second, so this covers a pause of several seconds. Hazelcast's default of a million
      * events would fill the heap with reports of 64 KiB. Dropped reports, assignments and zones are sent again in the
      * next cycle; a dropped suspicion only delays detection.
      */

@@ -48,7 +48,7 @@ public final class ClusterFeed implements ObservationFeed, AutoCloseable {
         /** A new report was accepted. */
         void accepted(ReceivedReport received, Assignment assignment);
 
-        /** A vantage has signed a report at this time by its clock. */
+        /** An agent has signed a report at this time by its clock. */
         void signed(VantageId vantage, Instant time);
     }
 
@@ -115,7 +115,7 @@ public final class ClusterFeed implements ObservationFeed, AutoCloseable {
         sealed.keySet().retainAll(newest.keySet());
         refusals.reset();
         keys = fresh;
-        fresh.unreadable().values().forEach(problem -> LOG.warn("{}: reports of this vantage are refused", problem));
+        fresh.unreadable().values().forEach(problem -> LOG.warn("{}: reports of this agent are refused", problem));
     }
 
     @Override
@@ -128,14 +128,14 @@ public final class ClusterFeed implements ObservationFeed, AutoCloseable {
         return refusals.lasting();
     }
 
-    /** The arrival time of each vantage's newest report. */
+    /** The arrival time of each agent's newest report. */
     public synchronized Map<VantageId, Instant> lastReportTimes() {
         Map<VantageId, Instant> times = new TreeMap<>();
         newest.forEach((vantage, received) -> times.put(vantage, received.at()));
         return times;
     }
 
-    /** How far each vantage's clock is ahead of this controller's, accurate to the network delay of a report. */
+    /** How far each agent's clock is ahead of this controller's, accurate to the network delay of a report. */
     public synchronized SortedMap<VantageId, Duration> clockOffsets() {
         TreeMap<VantageId, Duration> known = new TreeMap<>();
         newest.keySet()
@@ -307,7 +307,7 @@ public final class ClusterFeed implements ObservationFeed, AutoCloseable {
     }
 
     /**
-     * Estimates how far a vantage's clock is ahead of this controller's: the largest difference between signing time and
+     * Estimates how far an agent's clock is ahead of this controller's: the largest difference between signing time and
      * arrival of the latest reports, because network delay only makes a report look older. The estimate is too small by the
      * shortest delay. Not thread-safe.
      */
@@ -317,7 +317,7 @@ public final class ClusterFeed implements ObservationFeed, AutoCloseable {
 
         private final Deque<Duration> ahead = new ArrayDeque<>();
 
-        /** @param since a report's arrival by this controller's clock minus its signing time by the vantage's clock */
+        /** @param since a report's arrival by this controller's clock minus its signing time by the agent's clock */
         void add(Duration since) {
             ahead.addLast(since.negated());
             if (ahead.size() > REPORTS) {

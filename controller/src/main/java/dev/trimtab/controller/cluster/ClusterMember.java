@@ -73,7 +73,7 @@ public final class ClusterMember implements AutoCloseable {
      *
      * @param bind the address and port of this member; if the port is in use, the start fails instead of trying the
      *     next one
-     * @param reachedAt the address that it tells other members and vantages; empty for the one it listens on
+     * @param reachedAt the address that it tells other members and agents; empty for the one it listens on
      * @param others addresses of the other members, best left unresolved; empty for a single controller
      * @param pods finds the other members on Kubernetes instead
      */
@@ -237,17 +237,17 @@ public final class ClusterMember implements AutoCloseable {
         }
     }
 
-    /** Suspicions from vantages, signed by them. */
+    /** Suspicions from agents, signed by them. */
     ITopic<byte[]> suspicionsIn() {
         return running().getTopic(SUSPICIONS_IN);
     }
 
-    /** Probe evidence from vantages, signed by them. */
+    /** Probe evidence from agents, signed by them. */
     ITopic<byte[]> evidenceIn() {
         return running().getTopic(EVIDENCE_IN);
     }
 
-    /** Suspicions and probe requests for vantages, signed by the controller. */
+    /** Suspicions and probe requests for agents, signed by the controller. */
     ITopic<byte[]> suspicions() {
         return running().getTopic(SUSPICIONS);
     }

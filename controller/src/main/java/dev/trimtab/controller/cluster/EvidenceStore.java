@@ -30,11 +30,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps recent evidence of probes for operators, up to a size limit per vantage. Decisions do not use it, so forged
- * evidence could not move traffic. Evidence without the vantage's valid signature is rejected nevertheless.
+ * Keeps recent evidence of probes for operators, up to a size limit per agent. Decisions do not use it, so forged
+ * evidence could not move traffic. Evidence without the agent's valid signature is rejected nevertheless.
  */
 public final class EvidenceStore implements AutoCloseable {
-    /** Limit of evidence per vantage, as size on the heap; compressed messages can be a hundred times smaller. */
+    /** Limit of evidence per agent, as size on the heap; compressed messages can be a hundred times smaller. */
     static final int HEAP_BYTES_PER_VANTAGE_MAX = 512 * 1024;
 
     /** Limit of entries per check and vantage. */
@@ -46,7 +46,7 @@ public final class EvidenceStore implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(EvidenceStore.class);
 
     /**
-     * Evidence with the vantage that sent it.
+     * Evidence with the agent that sent it.
      *
      * @param arrived by this controller's clock
      */
@@ -57,7 +57,7 @@ public final class EvidenceStore implements AutoCloseable {
 
     private record Entry(Shown shown, int bytes) {}
 
-    private static final class VantageEvidence {
+    private static final class AgentEvidence {
         final Deque<Entry> entries = new ArrayDeque<>();
         int bytes;
         Instant second = Instant.EPOCH;
@@ -68,7 +68,7 @@ public final class EvidenceStore implements AutoCloseable {
     private final Refusals refusals;
     private final InstantSource clock;
     // The fields below are guarded by this object's lock.
-    private final Map<VantageId, VantageEvidence> byVantage = new TreeMap<>();
+    private final Map<VantageId, AgentEvidence> byVantage = new TreeMap<>();
     private final TargetSamples samples = new TargetSamples();
     private final SignatureFailureLimit forgeries = new SignatureFailureLimit();
     private VantageKeys keys = VantageKeys.NONE;
@@ -105,16 +105,16 @@ public final class EvidenceStore implements AutoCloseable {
         Optional<String> signer = SignedMessage.signer(sealed);
         Optional<PublicKey> key = signer.flatMap(keys::of);
         if (key.isEmpty()) {
-            LOG.debug("dropped evidence of an unknown vantage");
+            LOG.debug("dropped evidence of an unknown agent");
             return;
         }
         VantageId vantage = new VantageId(signer.get());
-        VantageEvidence stored = byVantage.computeIfAbsent(vantage, any -> new VantageEvidence());
+        AgentEvidence stored = byVantage.computeIfAbsent(vantage, any -> new AgentEvidence());
         if (!forgeries.withinLimit(clock.instant())) {
             LOG.debug("dropped evidence of {} without checking it: too many messages have wrong signatures", vantage);
             return;
         }
-        // Check the signature first, so that forged messages do not use up the vantage's rate limit.
+        // Check the signature first, so that forged messages do not use up the agent's rate limit.
         switch (SignedMessage.open(key.get(), SignedMessage.Kind.EVIDENCE, sealed)) {
             case Decoding.Refused<SignedMessage.Opened> wrong -> {
                 forgeries.recordFailure();
@@ -127,7 +127,7 @@ public final class EvidenceStore implements AutoCloseable {
         }
     }
 
-    private void opened(VantageId vantage, VantageEvidence stored, byte[] payload) {
+    private void opened(VantageId vantage, AgentEvidence stored, byte[] payload) {
         switch (EvidenceCodec.decode(payload)) {
             case Decoding.Refused<ProbeEvidence> malformed ->
                 refusals.refuse(vantage.value(), Refusal.MALFORMED, malformed.reason());
@@ -139,7 +139,7 @@ public final class EvidenceStore implements AutoCloseable {
         }
     }
 
-    private boolean withinLimit(VantageEvidence stored) {
+    private boolean withinLimit(AgentEvidence stored) {
         Instant now = clock.instant();
         if (now.isBefore(stored.second) || !now.isBefore(stored.second.plusSeconds(1))) {
             stored.second = now;
@@ -149,7 +149,7 @@ public final class EvidenceStore implements AutoCloseable {
         return stored.inSecond <= PER_SECOND_MAX;
     }
 
-    private static void keep(VantageEvidence stored, Entry fresh) {
+    private static void keep(AgentEvidence stored, Entry fresh) {
         int ofCheck = 0;
         for (Iterator<Entry> newest = stored.entries.descendingIterator(); newest.hasNext(); ) {
             Entry entry = newest.next();
@@ -173,7 +173,7 @@ public final class EvidenceStore implements AutoCloseable {
     }
 
     /** Removes the oldest passed probe, or the oldest entry if none passed, because operators look for failures. */
-    private static Entry removeLeastUseful(VantageEvidence stored) {
+    private static Entry removeLeastUseful(AgentEvidence stored) {
         for (Iterator<Entry> oldest = stored.entries.iterator(); oldest.hasNext(); ) {
             Entry entry = oldest.next();
             if (entry.shown().evidence().result().outcome() instanceof Outcome.Pass) {
@@ -192,7 +192,7 @@ public final class EvidenceStore implements AutoCloseable {
     /** The evidence about a name, the newest first. */
     public synchronized List<Shown> of(SteeredName name) {
         List<Shown> shown = new ArrayList<>();
-        for (VantageEvidence stored : byVantage.values()) {
+        for (AgentEvidence stored : byVantage.values()) {
             for (Entry entry : stored.entries.reversed()) {
                 if (entry.shown().evidence().result().check().target().name().equals(name)) {
                     shown.add(entry.shown());

@@ -68,7 +68,7 @@ public final class PeerControllers implements AutoCloseable {
     private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().name("colleagues").factory());
     private final BooleanSupplier leading;
-    private final VantageAddresses vantages;
+    private final AgentAddresses vantages;
     private final OtherClocks clocks;
     private volatile List<PeerState> peers = List.of();
     private volatile boolean exchanged;
@@ -104,7 +104,7 @@ public final class PeerControllers implements AutoCloseable {
     /**
      * @param own the addresses of this controller's DNS server
      * @param leading whether this controller is the leader; must not block
-     * @param vantages the vantages at this controller's gateway; receives those of the others
+     * @param vantages the agents at this controller's gateway; receives those of the others
      * @param clocks receives the other controllers' clocks
      */
     public PeerControllers(
@@ -112,7 +112,7 @@ public final class PeerControllers implements AutoCloseable {
             ClusterMac mac,
             Supplier<List<InetSocketAddress>> own,
             BooleanSupplier leading,
-            VantageAddresses vantages,
+            AgentAddresses vantages,
             OtherClocks clocks) {
         this.member = member;
         this.mac = mac;

@@ -2,14 +2,14 @@ package dev.trimtab.controller.cluster;
 
 import java.util.Locale;
 
-/** Why a report or a vantage's connection was refused. */
+/** Why a report or an agent's connection was refused. */
 public enum Refusal {
     /** The vantage is not configured or has no public key. */
     UNKNOWN_VANTAGE,
     /** The signature is missing or wrong. */
     ENVELOPE,
     MALFORMED,
-    /** Signed by one vantage on behalf of another. */
+    /** Signed by one agent on behalf of another. */
     OTHER_VANTAGE,
     /** The report is not newer than the last accepted one. */
     REPLAYED,

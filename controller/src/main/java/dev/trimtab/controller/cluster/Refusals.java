@@ -17,14 +17,14 @@ public final class Refusals {
         /** Called for every refusal. */
         void refused(String vantage, Refusal why);
 
-        /** Called at most once per vantage and {@link #REPORT_EVERY}. */
+        /** Called at most once per agent and {@link #REPORT_EVERY}. */
         void reported(String vantage, Refusal why, String reason);
     }
 
     /** Limits events, so that forged reports cannot flood the log. */
     static final Duration REPORT_EVERY = Duration.ofMinutes(1);
 
-    /** The common label of all unknown vantages, whose names would need unlimited memory. */
+    /** The common label of all unknown agents, whose names would need unlimited memory. */
     static final String UNKNOWN_VANTAGES = "unknown vantages";
 
     private final InstantSource clock;

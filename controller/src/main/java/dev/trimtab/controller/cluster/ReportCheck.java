@@ -30,7 +30,7 @@ import java.util.function.LongSupplier;
  */
 final class ReportCheck {
     /**
-     * Limit of the difference between a vantage's clock and this controller's. Reports up to this age can be replayed
+     * Limit of the difference between an agent's clock and this controller's. Reports up to this age can be replayed
      * to a controller that has just started.
      */
     static final Duration CLOCK_SKEW_MAX = Duration.ofMinutes(1);
@@ -41,7 +41,7 @@ final class ReportCheck {
      */
     static final Duration SILENT_AFTER = Duration.ofSeconds(10);
 
-    /** More vantages than an installation has. */
+    /** More agents than an installation has. */
     private static final int VANTAGES_MAX = 1_000;
 
     /** The largest report with its signature and header. */
@@ -50,7 +50,7 @@ final class ReportCheck {
     /** The result of a check. */
     sealed interface Result {
         /**
-         * @param sealed signing time by the vantage's clock
+         * @param sealed signing time by the agent's clock
          * @param since time since then by this controller's clock
          */
         record Good(Report report, Assignment assignment, Instant sealed, Duration since) implements Result {}
@@ -58,7 +58,7 @@ final class ReportCheck {
         /** The last accepted report again, which is neither new nor an attack. */
         record Same() implements Result {}
 
-        /** @param sealed signing time by the vantage's clock, if that is the reason */
+        /** @param sealed signing time by the agent's clock, if that is the reason */
         record Bad(String vantage, Refusal why, String reason, Optional<Instant> sealed) implements Result {
             Bad(String vantage, Refusal why, String reason) {
                 this(vantage, why, reason, Optional.empty());
@@ -67,9 +67,9 @@ final class ReportCheck {
     }
 
     /**
-     * The last accepted report of a vantage.
+     * The last accepted report of an agent.
      *
-     * @param sealed signing time by the vantage's clock
+     * @param sealed signing time by the agent's clock
      * @param silent time since its arrival
      */
     record Held(Report report, Instant sealed, Duration silent) {
@@ -104,7 +104,7 @@ final class ReportCheck {
     private final SteadyWallClock clocks;
 
     /**
-     * @param assignments finds known assignments by vantage and digest
+     * @param assignments finds known assignments by agent and digest
      * @param nanos the monotonic clock
      */
     ReportCheck(
@@ -115,8 +115,8 @@ final class ReportCheck {
     }
 
     /**
-     * @param from the vantage that the report should be from
-     * @param before the last accepted report of the vantage
+     * @param from the agent that the report should be from
+     * @param before the last accepted report of the agent
      */
     Result check(VantageKeys keys, String from, byte[] sealed, Optional<Held> before) {
         Optional<PublicKey> key = keys.of(from);

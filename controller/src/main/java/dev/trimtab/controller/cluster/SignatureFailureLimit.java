@@ -4,8 +4,8 @@ import java.time.Instant;
 
 /**
  * Limits how many messages with wrong signatures are checked in a second. A check takes some tenths of a millisecond,
- * so a flood of forged messages could use up the CPU. Forged messages have their own limit, so they do not use up a
- * vantage's rate limit. Above the limit, valid messages are dropped too for the rest of the second; decisions do not
+ * so a flood of forged messages could use up the CPU. Forged messages have their own limit, so they do not use up an
+ * agent's rate limit. Above the limit, valid messages are dropped too for the rest of the second; decisions do not
  * depend on these messages. Not thread-safe.
  */
 final class SignatureFailureLimit {

@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
  * each other's keys.
  */
 public final class SuspicionRelay implements AutoCloseable {
-    /** The sender of probe requests. It is no vantage's name, so every vantage receives them. */
+    /** The sender of probe requests. It is no agent's name, so every agent receives them. */
     private static final VantageId CONTROLLER = new VantageId("controller.invalid");
 
     private static final Logger LOG = LoggerFactory.getLogger(SuspicionRelay.class);
@@ -74,7 +74,7 @@ public final class SuspicionRelay implements AutoCloseable {
         }
     }
 
-    /** Asks every vantage to probe a target now and to send the evidence. */
+    /** Asks every agent to probe a target now and to send the evidence. */
     public void requestProbe(ProbeRequest request) {
         byte[] sealed = SignedMessage.seal(
                 key, SignedMessage.Kind.PROBE_REQUEST, "controller", clock.instant(), request.bytes());
@@ -101,7 +101,7 @@ public final class SuspicionRelay implements AutoCloseable {
         try {
             member.suspicions().publishAsync(relayed);
         } catch (HazelcastException | IllegalStateException notRelayed) {
-            // The other vantages notice the failure at their next regular probe.
+            // The other agents notice the failure at their next regular probe.
             LOG.debug("a suspicion was not relayed: {}", notRelayed.toString());
         }
     }

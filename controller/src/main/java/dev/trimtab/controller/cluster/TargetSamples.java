@@ -14,17 +14,17 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
 /**
- * The newest sample of each host at each target. All samples come from the same vantage while it reports, so that they
+ * The newest sample of each host at each target. All samples come from the same agent while it reports, so that they
  * are comparable.
  */
 final class TargetSamples {
-    /** After this time without a sample, another vantage replaces the previous one. */
+    /** After this time without a sample, another agent replaces the previous one. */
     private static final Duration OLD = Duration.ofHours(13);
 
     private final Map<TargetId, List<TargetSample>> byTarget = new ConcurrentHashMap<>();
     private volatile Set<TargetId> sorryPages = Set.of();
 
-    /** Ignores failures of targets that have a verdict, which depends on more than one vantage. */
+    /** Ignores failures of targets that have a verdict, which depends on more than one agent. */
     void add(TargetSample sample) {
         if (sample.failure().isPresent() && !sorryPages.contains(sample.target())) {
             return;

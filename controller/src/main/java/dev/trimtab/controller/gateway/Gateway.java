@@ -1,7 +1,7 @@
 package dev.trimtab.controller.gateway;
 
+import dev.trimtab.controller.cluster.AgentInlet;
 import dev.trimtab.controller.cluster.Refusal;
-import dev.trimtab.controller.cluster.VantageInlet;
 import dev.trimtab.controller.tls.CertificateExpiryEvents;
 import dev.trimtab.controller.tls.ServedCertificate;
 import dev.trimtab.core.name.VantageId;
@@ -97,7 +97,7 @@ public final class Gateway implements AutoCloseable {
 
     private final Vertx vertx;
     private final Settings settings;
-    private final VantageInlet inlet;
+    private final AgentInlet inlet;
     private final CertificateExpiryEvents certificates;
     private final InstantSource clock;
     private final ServedCertificate served;
@@ -106,7 +106,7 @@ public final class Gateway implements AutoCloseable {
     private final Optional<Renewals> renewals;
     private final HttpServer server;
     // Guarded by this object's lock.
-    private final Map<VantageId, Deque<VantageConnection>> connections = new HashMap<>();
+    private final Map<VantageId, Deque<AgentConnection>> connections = new HashMap<>();
     private long checkTimer;
 
     private Gateway(
@@ -114,7 +114,7 @@ public final class Gateway implements AutoCloseable {
             Settings settings,
             ServedCertificate served,
             HttpServer server,
-            VantageInlet inlet,
+            AgentInlet inlet,
             CertificateExpiryEvents certificates,
             Optional<Issuing> issuing,
             InstantSource clock) {
@@ -138,7 +138,7 @@ public final class Gateway implements AutoCloseable {
     public static Gateway start(
             Vertx vertx,
             Settings settings,
-            VantageInlet inlet,
+            AgentInlet inlet,
             CertificateExpiryEvents certificates,
             Optional<Issuing> issuing,
             InstantSource clock)
@@ -205,7 +205,7 @@ public final class Gateway implements AutoCloseable {
             Throwable cause = cannot.getCause() == null ? cannot : cannot.getCause();
             throw new IOException("gateway: cannot listen on " + where + ": " + cause.getMessage(), cannot);
         }
-        inlet.onAssignments(() -> all().forEach(VantageConnection::assign));
+        inlet.onAssignments(() -> all().forEach(AgentConnection::assign));
         inlet.onSuspicion((by, bytes) -> all().stream()
                 .filter(connection -> !connection.certificate().vantage().equals(by))
                 .forEach(connection -> connection.sendSuspicion(bytes)));
@@ -287,17 +287,17 @@ public final class Gateway implements AutoCloseable {
     }
 
     private void opened(VantageCertificate certificate, ServerWebSocket socket) {
-        VantageConnection connection = new VantageConnection(certificate, socket, inlet, System::nanoTime);
+        AgentConnection connection = new AgentConnection(certificate, socket, inlet, System::nanoTime);
         socket.binaryMessageHandler(connection::received);
-        socket.textMessageHandler(text -> connection.close(VantageConnection.POLICY, "messages must be binary"));
+        socket.textMessageHandler(text -> connection.close(AgentConnection.POLICY, "messages must be binary"));
         socket.exceptionHandler(broken -> failed(connection, broken));
         socket.closeHandler(gone -> remove(connection));
         inlet.addresses()
                 .connected(certificate.vantage(), socket.remoteAddress().hostAddress());
         add(connection)
                 .ifPresent(oldest -> oldest.close(
-                        VantageConnection.POLICY,
-                        "more than " + CONNECTIONS_PER_VANTAGE_MAX + " connections of one vantage"));
+                        AgentConnection.POLICY,
+                        "more than " + CONNECTIONS_PER_VANTAGE_MAX + " connections of one agent"));
         LOG.info("Agent {} connected from {}", certificate.vantage(), socket.remoteAddress());
         certificates.vantageConnected(certificate.vantage(), certificate.notAfter());
         connection.assign();
@@ -307,7 +307,7 @@ public final class Gateway implements AutoCloseable {
      * A frame that is too large breaks the connection. Several frames that are too large together cause an
      * IllegalStateException.
      */
-    private void failed(VantageConnection connection, Throwable broken) {
+    private void failed(AgentConnection connection, Throwable broken) {
         VantageId vantage = connection.certificate().vantage();
         LOG.debug("connection of {}: {}", vantage, broken.toString());
         if (broken instanceof CorruptedWebSocketFrameException
@@ -315,22 +315,22 @@ public final class Gateway implements AutoCloseable {
                 || broken instanceof IllegalStateException) {
             String reason = "a message of more than " + MESSAGE_BYTES_MAX + " bytes";
             inlet.refused(vantage, Refusal.SIZE, reason);
-            connection.close(VantageConnection.POLICY, reason);
+            connection.close(AgentConnection.POLICY, reason);
         }
     }
 
     /** Adds a connection. Returns the oldest one if there are too many. */
-    private synchronized Optional<VantageConnection> add(VantageConnection connection) {
-        Deque<VantageConnection> own =
+    private synchronized Optional<AgentConnection> add(AgentConnection connection) {
+        Deque<AgentConnection> own =
                 connections.computeIfAbsent(connection.certificate().vantage(), any -> new ArrayDeque<>());
         own.addLast(connection);
         return own.size() > CONNECTIONS_PER_VANTAGE_MAX ? Optional.ofNullable(own.pollFirst()) : Optional.empty();
     }
 
-    private synchronized void remove(VantageConnection connection) {
+    private synchronized void remove(AgentConnection connection) {
         VantageId vantage = connection.certificate().vantage();
         inlet.addresses().disconnected(vantage);
-        Deque<VantageConnection> own = connections.get(vantage);
+        Deque<AgentConnection> own = connections.get(vantage);
         if (own != null) {
             own.remove(connection);
             if (own.isEmpty()) {
@@ -339,8 +339,8 @@ public final class Gateway implements AutoCloseable {
         }
     }
 
-    synchronized List<VantageConnection> all() {
-        List<VantageConnection> open = new ArrayList<>();
+    synchronized List<AgentConnection> all() {
+        List<AgentConnection> open = new ArrayList<>();
         connections.values().forEach(open::addAll);
         return open;
     }
@@ -351,19 +351,19 @@ public final class Gateway implements AutoCloseable {
             revoked.ifPresent(serials -> serials.refresh().forEach(certificates::trouble));
         }
         served.refresh(server);
-        for (VantageConnection connection : all()) {
+        for (AgentConnection connection : all()) {
             refused(connection.certificate())
                     .ifPresentOrElse(
                             refused -> {
                                 inlet.refused(connection.certificate().vantage(), refused.why(), refused.reason());
-                                connection.close(VantageConnection.POLICY, refused.reason());
+                                connection.close(AgentConnection.POLICY, refused.reason());
                             },
                             () -> renewals.filter(any -> connection.renewalCheckDue())
                                     .ifPresent(by -> renew(connection, by)));
         }
     }
 
-    private void renew(VantageConnection connection, Renewals by) {
+    private void renew(AgentConnection connection, Renewals by) {
         VantageCertificate present = connection.certificate();
         vertx.executeBlocking(() -> by.of(present.vantage(), present.x509()), false)
                 .onSuccess(renewed -> renewed.ifPresent(connection::renewed))
@@ -374,7 +374,7 @@ public final class Gateway implements AutoCloseable {
     @Override
     public void close() {
         vertx.cancelTimer(checkTimer);
-        all().forEach(connection -> connection.close(VantageConnection.GOING_AWAY, "this controller is shutting down"));
+        all().forEach(connection -> connection.close(AgentConnection.GOING_AWAY, "this controller is shutting down"));
         server.close().toCompletionStage().toCompletableFuture().join();
     }
 }

@@ -1,4 +1,4 @@
-/** Connects vantages outside the controllers' own network. */
+/** Connects agents outside the controllers' own network. */
 @NullMarked
 package dev.trimtab.controller.gateway;
 

@@ -82,7 +82,7 @@ public record ApiPorts(
         EvidenceSource evidence,
         Function<SteeredName, List<Decisions.Entry>> decisions,
         History history,
-        VantageInfo vantageInfo,
+        AgentInfo vantageInfo,
         Drills drills,
         Optional<ApiConfiguration> configurations,
         ConfigEdits edits,
@@ -142,13 +142,13 @@ public record ApiPorts(
      * @param addresses the addresses from which they connect to a gateway
      * @param declared the configured vantages; the round contains the networks that they count as
      */
-    public record VantageInfo(
+    public record AgentInfo(
             Supplier<SortedMap<VantageId, Duration>> clockOffsets,
             Supplier<SortedMap<VantageId, Double>> disagreement,
             Supplier<SortedMap<VantageId, String>> addresses,
             Supplier<SortedMap<VantageId, VantageSpec>> declared) {
         /** Without any information. */
-        public static final VantageInfo UNKNOWN = new VantageInfo(
+        public static final AgentInfo UNKNOWN = new AgentInfo(
                 Collections::emptySortedMap,
                 Collections::emptySortedMap,
                 Collections::emptySortedMap,

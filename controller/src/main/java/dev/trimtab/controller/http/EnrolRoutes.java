@@ -59,7 +59,7 @@ final class EnrolRoutes {
     }
 
     /**
-     * A checked request for a token.
+     * A checked request for a token. Answers repeat only its annotated fields.
      *
      * @param network for the vantage's entry in the configuration; empty if that is not to be changed
      */

@@ -40,7 +40,7 @@ final class EvidenceAnswers {
         return ApiJson.of(part);
     }
 
-    /** A sentence for operators: which vantage saw what, and which edge location answered. */
+    /** A sentence for operators: which agent saw what, and which edge location answered. */
     static String sentence(Shown shown) {
         ProbeEvidence evidence = shown.evidence();
         ProbeResult result = evidence.result();

@@ -1,8 +1,8 @@
 package dev.trimtab.controller.http;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import dev.trimtab.core.health.AgentMute;
 import dev.trimtab.core.health.Attribution;
-import dev.trimtab.core.health.VantageMute;
 import dev.trimtab.core.health.Verdict;
 import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.HostName;
@@ -29,7 +29,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
-/** The verdicts and votes of a name, the vantages whose votes do not count, and whether each target is ready. */
+/** The verdicts and votes of a name, the agents whose votes do not count, and whether each target is ready. */
 record HealthAnswer(
         @JsonProperty("name") SteeredName name,
         @JsonProperty("regions") List<Region> regions,
@@ -77,7 +77,7 @@ record HealthAnswer(
             @JsonProperty("why") String why,
             @JsonProperty("reason") String reason) {
 
-        static LeftOut of(RoundView view, RoundView.VantageView vantage) {
+        static LeftOut of(RoundView view, RoundView.AgentView vantage) {
             String silent = vantage.reportAge()
                     .map(age -> "its last report is " + age.toSeconds() + " s old")
                     .orElse("it has not reported since this controller started");
@@ -86,7 +86,7 @@ record HealthAnswer(
                     OverviewAnswer.regionOf(view, vantage),
                     vantage.network(),
                     vantage.muted().map(mute -> JsonOutput.word(mute.why())).orElse("silent"),
-                    vantage.muted().map(VantageMute::reason).orElse(silent));
+                    vantage.muted().map(AgentMute::reason).orElse(silent));
         }
     }
 

@@ -53,7 +53,7 @@ public final class Metrics implements EventSink {
     private final Set<String> countedCaches = new HashSet<>();
     private volatile Supplier<Map<TargetId, List<TargetSample>>> samples = Map::of;
     private final SortedMap<String, SortedMap<String, Long>> refused = new ConcurrentSkipListMap<>();
-    private volatile ApiPorts.VantageInfo vantageInfo = ApiPorts.VantageInfo.UNKNOWN;
+    private volatile ApiPorts.AgentInfo vantageInfo = ApiPorts.AgentInfo.UNKNOWN;
     private volatile DrillStore drills = DrillStore.NONE;
     private volatile Optional<DrillCoverage> lastCoverage = Optional.empty();
     private final AtomicInteger configGood = new AtomicInteger(1);
@@ -139,8 +139,8 @@ public final class Metrics implements EventSink {
         drills = runs;
     }
 
-    /** Sets the source of clock offsets and disagreement of vantages. */
-    public void watch(ApiPorts.VantageInfo known) {
+    /** Sets the source of clock offsets and disagreement of agents. */
+    public void watch(ApiPorts.AgentInfo known) {
         vantageInfo = known;
     }
 
@@ -309,13 +309,13 @@ public final class Metrics implements EventSink {
         Counter.builder(name).tags(tags).register(registry).increment();
     }
 
-    /** Counts a refused report or vantage connection. */
+    /** Counts a refused report or agent connection. */
     public void reportRefused(String vantage, String reason) {
         count("trimtab.reports.refused", Tags.of("vantage", vantage, "reason", reason));
         refused.computeIfAbsent(vantage, any -> new ConcurrentSkipListMap<>()).merge(reason, 1L, Long::sum);
     }
 
-    /** Refused reports since the start, by vantage and reason. */
+    /** Refused reports since the start, by agent and reason. */
     public SortedMap<String, SortedMap<String, Long>> reportsRefused() {
         return Collections.unmodifiableSortedMap(refused);
     }

@@ -84,7 +84,7 @@ final class NameCommands {
             @JsonProperty("name") SteeredName name,
             @JsonProperty("asked") List<CdnId> asked) {}
 
-    /** Asks every vantage to probe these targets now and to send the evidence. Decisions do not use it. */
+    /** Asks every agent to probe these targets now and to send the evidence. Decisions do not use it. */
     JsonObject requestProbe(NameView name, JsonObject body, String actor) {
         List<TargetId> targets = targets(name, body);
         SteeredName steered = name.spec().name();

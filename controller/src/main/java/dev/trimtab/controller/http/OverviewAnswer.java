@@ -5,7 +5,7 @@ import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_ABSENT;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
-import dev.trimtab.core.health.VantageMute;
+import dev.trimtab.core.health.AgentMute;
 import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.Network;
 import dev.trimtab.core.name.ProviderId;
@@ -109,7 +109,7 @@ record OverviewAnswer(
         return sentences;
     }
 
-    static RegionId regionOf(RoundView view, RoundView.VantageView vantage) {
+    static RegionId regionOf(RoundView view, RoundView.AgentView vantage) {
         VantageSpec spec = view.spec().vantages().get(vantage.id());
         return spec == null ? RegionId.DEFAULT : spec.region();
     }
@@ -149,16 +149,16 @@ record OverviewAnswer(
             @JsonProperty("fresh") boolean fresh,
             @JsonProperty("reportAgeMs") Optional<Duration> reportAge,
             @JsonProperty("observations") int observations,
-            @JsonProperty("muted") Optional<VantageMute> muted,
+            @JsonProperty("muted") Optional<AgentMute> muted,
             @JsonProperty("refused") SortedMap<String, Long> refused,
             @JsonProperty("clockAheadMs") Optional<Duration> clockAhead,
             @JsonProperty("disagreement") Optional<Double> disagreement,
             @JsonProperty("address") Optional<String> address,
             @JsonProperty("declaredNetwork") Optional<Network> declaredNetwork) {
 
-        /** @param refused the numbers of refused reports, by vantage and cause */
+        /** @param refused the numbers of refused reports, by agent and cause */
         static List<Vantage> allOf(
-                RoundView view, SortedMap<String, SortedMap<String, Long>> refused, ApiPorts.VantageInfo info) {
+                RoundView view, SortedMap<String, SortedMap<String, Long>> refused, ApiPorts.AgentInfo info) {
             SortedMap<VantageId, Duration> offsets = info.clockOffsets().get();
             SortedMap<VantageId, Double> disagreement = info.disagreement().get();
             SortedMap<VantageId, String> addresses = info.addresses().get();

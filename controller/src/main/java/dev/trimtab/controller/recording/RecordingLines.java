@@ -99,7 +99,7 @@ public final class RecordingLines {
         return lines;
     }
 
-    /** Finds or adds a list of checks. Vantages with the same checks share a list. */
+    /** Finds or adds a list of checks. Agents with the same checks share a list. */
     private Checks listing(Assignment assignment, List<String> lines) {
         List<CheckId> checks = assignment.ids().stream()
                 .filter(check -> wanted(check.target().name()))
@@ -141,7 +141,7 @@ public final class RecordingLines {
     }
 
     /**
-     * The published shares, the muted vantages and the number of interventions; empty if nothing has changed since the
+     * The published shares, the muted agents and the number of interventions; empty if nothing has changed since the
      * last call.
      */
     public Optional<String> state(RoundView view) {

@@ -15,7 +15,7 @@ import java.util.concurrent.locks.ReentrantLock;
  * position in the order.
  */
 public final class ReportQueue {
-    /** About seven minutes of ten vantages. */
+    /** About seven minutes of ten agents. */
     static final int REPORTS_MAX = 4_096;
 
     /** Some 50 MB. */

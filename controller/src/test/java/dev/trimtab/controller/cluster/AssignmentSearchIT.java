@@ -20,7 +20,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A vantage reports on an assignment of another controller, which takes its neighbour for lost. */
+/** An agent reports on an assignment of another controller, which takes its neighbour for lost. */
 @Tag("services")
 class AssignmentSearchIT {
     @Test

@@ -15,12 +15,12 @@ import dev.trimtab.core.observe.PhaseDurations;
 import dev.trimtab.core.observe.ProbeResult;
 import dev.trimtab.core.observe.Report;
 import dev.trimtab.core.spec.FailureClass;
+import dev.trimtab.link.message.AgentLink;
+import dev.trimtab.link.message.AgentLinkContract;
 import dev.trimtab.link.message.Check;
 import dev.trimtab.link.message.ProbeEvidence;
 import dev.trimtab.link.message.ProbeRequest;
 import dev.trimtab.link.message.Suspicion;
-import dev.trimtab.link.message.VantageLink;
-import dev.trimtab.link.message.VantageLinkContract;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Test;
 
 /** The contract of links to a controller. Subclasses set the three fields before each test. */
 @SuppressWarnings("NullAway.Init") // set before each test
-public abstract class ClusterLinkContract<L extends VantageLink> extends VantageLinkContract {
+public abstract class ClusterLinkContract<L extends AgentLink> extends AgentLinkContract {
     protected static final Duration PATIENCE = Duration.ofSeconds(60);
 
     protected LinkedCluster cluster;
@@ -42,12 +42,12 @@ public abstract class ClusterLinkContract<L extends VantageLink> extends Vantage
     protected L otherLink;
 
     @Override
-    protected final VantageLink link() {
+    protected final AgentLink link() {
         return link;
     }
 
     @Override
-    protected final VantageLink otherLink() {
+    protected final AgentLink otherLink() {
         return otherLink;
     }
 
@@ -84,7 +84,7 @@ public abstract class ClusterLinkContract<L extends VantageLink> extends Vantage
         assertThat(cluster.counted).isEmpty();
     }
 
-    /** When six hundred targets fail within a second, the vantage itself is healthy and its messages are accepted. */
+    /** When six hundred targets fail within a second, the agent itself is healthy and its messages are accepted. */
     @Test
     public final void no_message_of_an_agent_is_refused_when_many_targets_fail() {
         Set<TargetId> received = ConcurrentHashMap.newKeySet();

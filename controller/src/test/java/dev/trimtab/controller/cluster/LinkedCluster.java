@@ -42,7 +42,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
 
-/** The cluster parts of a controller with two vantages, and records of what they report. */
+/** The cluster parts of a controller with two agents, and records of what they report. */
 public final class LinkedCluster implements AutoCloseable {
     public static final VantageId FRA = new VantageId("fra");
     public static final VantageId NYC = new VantageId("nyc");
@@ -59,8 +59,8 @@ public final class LinkedCluster implements AutoCloseable {
     public final Spec spec = spec();
     public final InetSocketAddress address;
 
-    /** All vantages connect from a loopback address, which is treated as a public one here. */
-    public final VantageAddresses addresses = new VantageAddresses(any -> true);
+    /** All agents connect from a loopback address, which is treated as a public one here. */
+    public final AgentAddresses addresses = new AgentAddresses(any -> true);
 
     private ClusterMember member;
     private AssignmentPublisher publisher;
@@ -126,8 +126,8 @@ public final class LinkedCluster implements AutoCloseable {
         return feed;
     }
 
-    public VantageInlet inlet() {
-        return new VantageInlet(member, feed, publisher, relay, evidence, refusals, addresses);
+    public AgentInlet inlet() {
+        return new AgentInlet(member, feed, publisher, relay, evidence, refusals, addresses);
     }
 
     /** Takes over a new configuration, like a controller. */

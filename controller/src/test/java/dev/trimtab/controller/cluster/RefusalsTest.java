@@ -9,7 +9,7 @@ import java.time.Instant;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Refusals of a vantage's reports are listed while they continue, such as when its clock is wrong. */
+/** Refusals of an agent's reports are listed while they continue, such as when its clock is wrong. */
 class RefusalsTest {
     private static final Instant START = Instant.parse("2026-11-24T10:00:00Z");
     private static final VantageId FRA = new VantageId("fra");

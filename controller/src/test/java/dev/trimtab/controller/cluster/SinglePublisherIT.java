@@ -48,7 +48,7 @@ final class SinglePublisherIT {
                 throws IOException {
             member = ClusterMember.start(MemberSettings.of(
                     ports.get(number), ports, "speaks-" + ports.get(0).getPort()));
-            peers = new PeerControllers(member, mac, List::of, leads::get, new VantageAddresses(), clocks);
+            peers = new PeerControllers(member, mac, List::of, leads::get, new AgentAddresses(), clocks);
             publisher = new AssignmentPublisher(
                     member, link.controller.getPrivate(), InstantSource.system(), peers::isPublisher, target -> false);
             publisher.take(spec);

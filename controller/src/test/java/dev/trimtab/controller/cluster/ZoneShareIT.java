@@ -100,7 +100,7 @@ final class ZoneShareIT {
             share = new ClusterZoneSync(member, mac, OWNER, troubles, providers::zones);
             share.start();
             peers = new PeerControllers(
-                    member, mac, providers::listening, () -> false, new VantageAddresses(), providers.clocks());
+                    member, mac, providers::listening, () -> false, new AgentAddresses(), providers.clocks());
             known.add(peers);
             peers.start();
         }

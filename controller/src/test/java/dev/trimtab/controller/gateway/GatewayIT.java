@@ -141,7 +141,7 @@ final class GatewayIT {
 
             refused(thief, sealed(cluster.fra, "fra", Instant.now(), ofNyc, assignment), Refusal.OTHER_VANTAGE);
             refused(thief, sealed(cluster.fra, "nyc", Instant.now(), ofNyc, assignment), Refusal.OTHER_VANTAGE);
-            // This includes reports that nyc has signed: a connection accepts only messages of its own vantage.
+            // This includes reports that nyc has signed: a connection accepts only messages of its own agent.
             refused(thief, sealed(cluster.nyc, "nyc", Instant.now(), ofNyc, assignment), Refusal.ENVELOPE);
             thief.send(new LinkMessage.Envelope(0, suspicion(cluster.nyc, LinkedCluster.NYC, assignment)));
 
@@ -207,7 +207,7 @@ final class GatewayIT {
             other.keepOpen();
             Assignment ofOther = assignment(other);
             try (RawClient flood = RawClient.connect(port, fra)) {
-                for (int i = 0; i < 4 * VantageConnection.OVER_RATE_MAX; i++) {
+                for (int i = 0; i < 4 * AgentConnection.OVER_RATE_MAX; i++) {
                     flood.send(new LinkMessage.Envelope(i + 1, new byte[] {1}));
                 }
                 // A client that keeps sending may see the closed connection before it reads the reason.
@@ -269,7 +269,7 @@ final class GatewayIT {
     void a_burst_of_suspicions_reaches_an_agent_that_reads() throws Exception {
         try (RawClient agent = RawClient.connect(port, fra)) {
             assignment(agent);
-            VantageConnection connection = gateway.all().getFirst();
+            AgentConnection connection = gateway.all().getFirst();
             int suspicions = 2_000;
 
             for (int i = 0; i < suspicions; i++) {
@@ -289,7 +289,7 @@ final class GatewayIT {
             assignment(agent);
             agent.keepOpen();
             agent.stopReading();
-            VantageConnection connection = gateway.all().getFirst();
+            AgentConnection connection = gateway.all().getFirst();
 
             for (int mebibytes = 0; mebibytes < 64; mebibytes++) {
                 connection.sendSuspicion(new byte[1 << 20]);

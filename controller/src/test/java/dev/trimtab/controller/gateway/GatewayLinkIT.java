@@ -384,7 +384,7 @@ final class GatewayLinkIT extends ClusterLinkContract<GatewayLink> {
     /** The serial numbers of the certificates of a vantage's open connections. */
     private static List<BigInteger> serials(Gateway gateway, VantageId vantage) {
         return gateway.all().stream()
-                .map(VantageConnection::certificate)
+                .map(AgentConnection::certificate)
                 .filter(certificate -> certificate.vantage().equals(vantage))
                 .map(VantageCertificate::serial)
                 .toList();

@@ -380,7 +380,7 @@ class ApiServerIT extends AgainstRunningApi {
                     ApiPorts.EvidenceSource.NONE,
                     name -> List.of(),
                     api.history,
-                    ApiPorts.VantageInfo.UNKNOWN,
+                    ApiPorts.AgentInfo.UNKNOWN,
                     Drills.NONE,
                     Optional.empty(),
                     new RunningApi.FakeConfigEdits(api.edit, api.done),

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import dev.trimtab.core.event.Event;
+import dev.trimtab.core.health.AgentMute;
 import dev.trimtab.core.health.Attribution;
 import dev.trimtab.core.health.HealthState;
-import dev.trimtab.core.health.VantageMute;
 import dev.trimtab.core.health.Verdict;
 import dev.trimtab.core.intervention.Intervention;
 import dev.trimtab.core.observe.ProbeResult;
@@ -71,7 +71,7 @@ class ApiWordsTest {
                 arguments(TestWriteHistory.State.class, "Overview.levers[].state"),
                 arguments(TimelineItem.Kind.class, "Timeline.items[].kind"),
                 arguments(UnreadyTarget.Kind.class, "Overview.notReady[].kind"),
-                arguments(VantageMute.Why.class, "Overview.vantages[].muted.why"),
+                arguments(AgentMute.Why.class, "Overview.vantages[].muted.why"),
                 arguments(Verdict.State.class, "Verdict.state"));
     }
 

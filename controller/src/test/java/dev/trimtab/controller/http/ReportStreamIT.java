@@ -3,7 +3,7 @@ package dev.trimtab.controller.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.trimtab.core.health.VantageMute;
+import dev.trimtab.core.health.AgentMute;
 import dev.trimtab.core.name.SteeredName;
 import dev.trimtab.core.name.VantageId;
 import dev.trimtab.core.observe.CheckId;
@@ -66,7 +66,7 @@ class ReportStreamIT extends AgainstRunningApi {
             api.view.set(Optional.of(Rounds.withIgnoredVantage(
                     Rounds.westIsOut(),
                     "fra",
-                    new VantageMute(VantageMute.Why.CONTROL_GROUP, Rounds.NOW, "it does not see it"))));
+                    new AgentMute(AgentMute.Why.CONTROL_GROUP, Rounds.NOW, "it does not see it"))));
             assertThat(next(lines, "state")
                             .path("muted")
                             .path("fra")

@@ -3,9 +3,9 @@ package dev.trimtab.controller.http;
 import dev.trimtab.builder.NameSpecBuilder;
 import dev.trimtab.builder.SpecBuilder;
 import dev.trimtab.builder.Specs;
+import dev.trimtab.core.health.AgentMute;
 import dev.trimtab.core.health.CheckHealth;
 import dev.trimtab.core.health.HealthState;
-import dev.trimtab.core.health.VantageMute;
 import dev.trimtab.core.health.Verdict;
 import dev.trimtab.core.health.Vote;
 import dev.trimtab.core.intervention.Intervention;
@@ -66,7 +66,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Round views for tests: one name, two CDNs of which one has failed, three vantages and one provider. */
+/** Round views for tests: one name, two CDNs of which one has failed, three agents and one provider. */
 public final class Rounds {
     public static final Instant NOW = Instant.parse("2026-11-24T10:00:00Z");
     public static final StoreState STORE = new StoreState("file", true, NOW, "");
@@ -184,15 +184,14 @@ public final class Rounds {
     private static RoundView round(int vantages, Verdict.State west, Optional<Leadership.Lease> lease) {
         SpecBuilder configured =
                 Specs.of(name()).digest("d1ge57").cdn(Specs.edge(EAST).knownGaps("no A/B cookie routing"));
-        TreeMap<VantageId, RoundView.VantageView> views = new TreeMap<>();
+        TreeMap<VantageId, RoundView.AgentView> views = new TreeMap<>();
         List<String> ids = List.of("ams", "fra", "iad").subList(0, vantages);
         for (int i = 0; i < ids.size(); i++) {
             VantageId id = new VantageId(ids.get(i));
             Network network = new Network(64500 + i);
             configured.vantage(id, new RegionId("eu"), network.asn());
             views.put(
-                    id,
-                    new RoundView.VantageView(id, network, Optional.of(Duration.ofMillis(400)), 2, Optional.empty()));
+                    id, new RoundView.AgentView(id, network, Optional.of(Duration.ofMillis(400)), 2, Optional.empty()));
         }
         Spec spec = configured.build();
         NameView view = nameView(
@@ -260,12 +259,12 @@ public final class Rounds {
         return round.with(new TreeMap<>(Map.of(WWW, name)));
     }
 
-    /** The same round with a vantage whose reports are ignored. */
-    public static RoundView withIgnoredVantage(RoundView round, String vantage, VantageMute mute) {
-        TreeMap<VantageId, RoundView.VantageView> vantages = new TreeMap<>(round.vantages());
+    /** The same round with an agent whose reports are ignored. */
+    public static RoundView withIgnoredVantage(RoundView round, String vantage, AgentMute mute) {
+        TreeMap<VantageId, RoundView.AgentView> vantages = new TreeMap<>(round.vantages());
         vantages.computeIfPresent(
                 new VantageId(vantage),
-                (id, seen) -> new RoundView.VantageView(
+                (id, seen) -> new RoundView.AgentView(
                         id, seen.network(), seen.reportAge(), seen.observations(), Optional.of(mute)));
         return new RoundView(
                 round.at(),
@@ -338,7 +337,7 @@ public final class Rounds {
 
     private static Verdict verdict(CdnId cdn, Verdict.State state, List<VantageSpec> vantages) {
         boolean bad = state == Verdict.State.UNHEALTHY;
-        // A single vantage that sees no failure is no quorum.
+        // A single agent that sees no failure is no quorum.
         boolean unprobed = state == Verdict.State.UNKNOWN && vantages.size() > 1;
         Optional<FailureClass> cause = bad ? Optional.of(FailureClass.STATUS) : Optional.empty();
         List<Vote> votes = new ArrayList<>();
@@ -433,7 +432,7 @@ public final class Rounds {
         view.names()
                 .values()
                 .forEach(name -> names.add(ApiJson.of(NameAnswers.Brief.of(name, ActiveProblems.errorsBp(view, NOW)))));
-        var vantages = OverviewAnswer.Vantage.allOf(view, new TreeMap<>(), ApiPorts.VantageInfo.UNKNOWN);
+        var vantages = OverviewAnswer.Vantage.allOf(view, new TreeMap<>(), ApiPorts.AgentInfo.UNKNOWN);
         return ApiJson.of(
                         OverviewAnswer.of(view, new Impacts(view), summary(view), STORE, Map.of(), vantages, true, NOW))
                 .put("names", names);

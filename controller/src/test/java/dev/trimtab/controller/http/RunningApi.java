@@ -208,7 +208,7 @@ public final class RunningApi implements AutoCloseable {
                         new ApiPorts.EvidenceSource(name -> List.copyOf(shown), samples::get, asked::add),
                         name -> List.copyOf(decisions),
                         history,
-                        ApiPorts.VantageInfo.UNKNOWN,
+                        ApiPorts.AgentInfo.UNKNOWN,
                         new Drills(drills, drill -> Optional.ofNullable(shadow.get())),
                         configurations,
                         new FakeConfigEdits(edit, done),

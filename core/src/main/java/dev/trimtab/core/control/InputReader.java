@@ -2,8 +2,8 @@ package dev.trimtab.core.control;
 
 import dev.trimtab.core.event.Event;
 import dev.trimtab.core.gate.OriginGate;
+import dev.trimtab.core.health.AgentMute;
 import dev.trimtab.core.health.HealthSnapshot;
-import dev.trimtab.core.health.VantageMute;
 import dev.trimtab.core.intervention.Intervention;
 import dev.trimtab.core.intervention.Interventions;
 import dev.trimtab.core.name.CdnId;
@@ -27,7 +27,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Reads the ports at the start of a round, and raises events for a change of leader or of the vantages that count. Used
+ * Reads the ports at the start of a round, and raises events for a change of leader or of the agents that count. Used
  * only by the thread of the control loop.
  */
 final class InputReader {
@@ -85,7 +85,7 @@ final class InputReader {
 
     /**
      * Removes reports with an arrival time in the future. The clock was ahead when they arrived, so their age is
-     * unknown. Their vantages count as silent until the next report.
+     * unknown. Their agents count as silent until the next report.
      */
     private static SortedMap<VantageId, ReceivedReport> heardBy(
             Instant now, SortedMap<VantageId, ReceivedReport> newest) {
@@ -94,15 +94,15 @@ final class InputReader {
         return known;
     }
 
-    /** Raises events for vantages whose reports no longer count, and for those whose reports count again. */
+    /** Raises events for agents whose reports no longer count, and for those whose reports count again. */
     private void raiseMutes(Spec spec, HealthSnapshot before, Instant now) {
         if (before == health) {
             return;
         }
         for (VantageId vantage : spec.vantages().keySet()) {
-            Optional<VantageMute> was = before.mute(vantage);
-            Optional<VantageMute> is = health.mute(vantage);
-            if (is.isPresent() && !is.map(VantageMute::why).equals(was.map(VantageMute::why))) {
+            Optional<AgentMute> was = before.mute(vantage);
+            Optional<AgentMute> is = health.mute(vantage);
+            if (is.isPresent() && !is.map(AgentMute::why).equals(was.map(AgentMute::why))) {
                 ports.events()
                         .accept(Event.of(
                                         Event.Type.VANTAGE_MUTED,

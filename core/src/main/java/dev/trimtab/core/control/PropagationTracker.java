@@ -28,12 +28,12 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Measures how the newest plan of each name reaches the resolvers of the vantages, until all answer it or every cache
+ * Measures how the newest plan of each name reaches the resolvers of the agents, until all answer it or every cache
  * must have expired. Keeps the last curve of each name. Used only by the thread of the control loop. Costs nothing
  * while there is no new plan.
  */
 final class PropagationTracker {
-    /** Vantages report once a second, so counting more often has no use. */
+    /** Agents report once a second, so counting more often has no use. */
     static final Duration COUNTED_EVERY = Duration.ofSeconds(1);
 
     /** A resolver that does not follow within this time ignores the TTL. */
@@ -124,7 +124,7 @@ final class PropagationTracker {
     }
 
     /**
-     * Reports slow resolvers, at most once in {@link #WATCHED} for each vantage: a resolver that keeps answers too long
+     * Reports slow resolvers, at most once in {@link #WATCHED} for each agent: a resolver that keeps answers too long
      * does so for all names.
      */
     private void raise(Map<VantageId, List<SteeredName>> late, Instant now) {
@@ -153,7 +153,7 @@ final class PropagationTracker {
     }
 
     /**
-     * Whether the answer is part of the plan. The DNS provider may place a resolver in another region than its vantage.
+     * Whether the answer is part of the plan. The DNS provider may place a resolver in another region than its agent.
      */
     private static boolean shares(Plan plan, RegionId region, CdnId cdn) {
         return plan.in(region).of(cdn) > 0 || plan.in(RegionId.DEFAULT).of(cdn) > 0;

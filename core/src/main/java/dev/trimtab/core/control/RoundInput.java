@@ -1,8 +1,8 @@
 package dev.trimtab.core.control;
 
 import dev.trimtab.core.gate.OriginGate;
+import dev.trimtab.core.health.AgentMute;
 import dev.trimtab.core.health.HealthSnapshot;
-import dev.trimtab.core.health.VantageMute;
 import dev.trimtab.core.intervention.Intervention;
 import dev.trimtab.core.intervention.Interventions;
 import dev.trimtab.core.name.CdnId;
@@ -32,7 +32,7 @@ import java.util.TreeMap;
 /**
  * Everything from outside that a round depends on, as it was when the round began.
  *
- * @param reports the newest report of each vantage
+ * @param reports the newest report of each agent
  * @param heard arrival time of the newest report of each network, the newest first; only reports that count
  * @param gates gates of origins
  * @param recentFailovers recent changes of all names
@@ -107,11 +107,11 @@ record RoundInput(
      *
      * @param refused vantages whose reports are refused now
      */
-    SortedMap<VantageId, RoundView.VantageView> vantages(SortedMap<VantageId, ObservationFeed.Refused> refused) {
-        TreeMap<VantageId, RoundView.VantageView> views = new TreeMap<>();
+    SortedMap<VantageId, RoundView.AgentView> vantages(SortedMap<VantageId, ObservationFeed.Refused> refused) {
+        TreeMap<VantageId, RoundView.AgentView> views = new TreeMap<>();
         spec.vantages().forEach((id, vantage) -> {
             Optional<ReceivedReport> newest = Optional.ofNullable(reports.get(id));
-            RoundView.VantageView view = new RoundView.VantageView(
+            RoundView.AgentView view = new RoundView.AgentView(
                     id,
                     vantage.network(),
                     newest.map(received -> Duration.between(received.at(), now)),
@@ -123,8 +123,8 @@ record RoundInput(
                     id,
                     view.fresh() || last == null
                             ? view
-                            : view.with(new VantageMute(
-                                    VantageMute.Why.REPORTS_REFUSED,
+                            : view.with(new AgentMute(
+                                    AgentMute.Why.REPORTS_REFUSED,
                                     last.since(),
                                     "its reports are refused: " + last.reason())));
         });

@@ -58,7 +58,7 @@ final class StepEvents {
         }
     }
 
-    /** Adds an event for each vantage whose vote has changed. */
+    /** Adds an event for each agent whose vote has changed. */
     private static void addVotes(List<Event> events, SteeredName name, Verdict old, Verdict verdict, Instant now) {
         for (int i = 0; i < verdict.votes().size(); i++) {
             Vote vote = verdict.votes().get(i);
@@ -80,7 +80,7 @@ final class StepEvents {
         }
     }
 
-    /** The previous vote of the same vantage over the same address family; the present one if there was none. */
+    /** The previous vote of the same agent over the same address family; the present one if there was none. */
     private static HealthState before(Vote vote, List<Vote> old) {
         return old.stream().filter(vote::sameVoter).findFirst().map(Vote::state).orElse(vote.state());
     }

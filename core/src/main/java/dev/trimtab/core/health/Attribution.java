@@ -18,6 +18,6 @@ public enum Attribution {
      * Only a minority of networks gets a challenge page: the CDN distrusts the prober's address. This is not an outage.
      */
     PROBE_REPUTATION,
-    /** The vantages themselves, or something that they all depend on. */
+    /** The agents themselves, or something that they all depend on. */
     OURSELVES
 }

@@ -11,7 +11,7 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * Health of one check as one vantage sees it.
+ * Health of one check as one agent sees it.
  *
  * <p>A check is UNHEALTHY while the last {@code fall} probes failed, or half of the last {@value #MEMORY_PROBES}. After
  * that it is DEGRADED until {@code rise} clean intervals have passed, so that one bad request in six never stays a hard
@@ -31,14 +31,14 @@ public record CheckHealth(
 
     /**
      * This many failed probes in the memory make a check UNHEALTHY. Random loss of 5 % causes that once in 16 000
-     * probes of one vantage.
+     * probes of one agent.
      */
     public static final int MEMORY_FAILED = 5;
 
     /** Probability, per test, of calling a clean target DEGRADED. */
     public static final double ALPHA = 0.001;
 
-    /** Prefix of the reason when the newest probe could not run; the vantage's error text follows. */
+    /** Prefix of the reason when the newest probe could not run; the agent's error text follows. */
     static final String BLIND = "blind: ";
 
     public static CheckHealth unknown(Instant now, String reason) {

@@ -179,18 +179,17 @@ record CheckState(
         return this == before || (health == before.health && history.clean() && before.history.clean());
     }
 
-    /** The status of the check, as one of the constants of {@link VantageState}. */
+    /** The status of the check, as one of the constants of {@link AgentState}. */
     byte status() {
         return switch (state()) {
-            case UNKNOWN -> VantageState.UNKNOWN;
-            case HEALTHY ->
-                newest(CheckHealth.MEMORY_PROBES).failed() == 0 ? VantageState.PASSING : VantageState.UNCERTAIN;
-            // Slow answers are no failure: the vantage still reaches the target.
+            case UNKNOWN -> AgentState.UNKNOWN;
+            case HEALTHY -> newest(CheckHealth.MEMORY_PROBES).failed() == 0 ? AgentState.PASSING : AgentState.UNCERTAIN;
+            // Slow answers are no failure: the agent still reaches the target.
             case DEGRADED ->
                 health.cause().filter(FailureClass.LATENCY::equals).isPresent()
-                        ? VantageState.PASSING
-                        : VantageState.DEGRADED;
-            case UNHEALTHY -> VantageState.UNHEALTHY;
+                        ? AgentState.PASSING
+                        : AgentState.DEGRADED;
+            case UNHEALTHY -> AgentState.UNHEALTHY;
         };
     }
 

@@ -9,10 +9,10 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * States of up to {@value PackedTable#ROWS} checks of one vantage, stored by field. A {@link CheckState} object is
+ * States of up to {@value PackedTable#ROWS} checks of one agent, stored by field. A {@link CheckState} object is
  * created only when a state has to be computed. Immutable: a {@link Draft} makes the next version.
  *
- * <p>As objects, a report line and its state took about 700 bytes, so three vantages with 10 000 names filled the heap.
+ * <p>As objects, a report line and its state took about 700 bytes, so three agents with 10 000 names filled the heap.
  * With one array for all checks, a single probe would copy 40 000 rows. A new field of {@link CheckState} needs a
  * column here and in the draft.
  */
@@ -94,7 +94,7 @@ final class CheckStatePage {
 
         private final char[] @Nullable [] knownSums;
 
-        /** @param checks of the vantage */
+        /** @param checks of the agent */
         Draft(int checks) {
             int most = Math.min(checks, PackedTable.ROWS);
             this.numbers = new long[FIELDS][most];

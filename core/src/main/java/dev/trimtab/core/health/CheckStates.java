@@ -11,7 +11,7 @@ import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All check states of one vantage, in the order of its report. Stored in pages: an update replaces the pages that change
+ * All check states of one agent, in the order of its report. Stored in pages: an update replaces the pages that change
  * and shares the others with the previous state. Immutable.
  */
 final class CheckStates {

@@ -5,14 +5,14 @@ import dev.trimtab.core.spec.ProbeKind;
 import dev.trimtab.core.spec.VantageSpec;
 
 /**
- * One check of one trusted vantage with its state.
+ * One check of one trusted agent with its state.
  *
- * @param network number of the vantage's network among the trusted ones, counted from 0
- * @param position of the check in the vantage's report
+ * @param network number of the agent's network among the trusted ones, counted from 0
+ * @param position of the check in the agent's report
  */
 record CheckView(
-        VantageState vantageState, int network, int position, CheckId check, ProbeKind kind, CheckState checkState) {
+        AgentState agentState, int network, int position, CheckId check, ProbeKind kind, CheckState checkState) {
     VantageSpec vantage() {
-        return vantageState.vantage();
+        return agentState.vantage();
     }
 }

@@ -5,7 +5,7 @@ import java.util.Collections;
 import java.util.SortedMap;
 
 /**
- * Probe results of one target in one region in numbers, summed over the trusted vantages. Only probes of the users'
+ * Probe results of one target in one region in numbers, summed over the trusted agents. Only probes of the users'
  * path count.
  *
  * @param last the two newest probes of every check

@@ -3,7 +3,7 @@ package dev.trimtab.core.health;
 import dev.trimtab.core.observe.ReportLines;
 
 /**
- * The newest run of failed probes of one check, by the vantage's own clock (see {@link ReportTime}).
+ * The newest run of failed probes of one check, by the agent's own clock (see {@link ReportTime}).
  *
  * @param earliestProof the earliest start of a probe that can prove another target
  * @param last start of the last of them

@@ -43,7 +43,7 @@ final class FailureStats {
             ? Integer.compare(one.probes(), other.probes())
             : Integer.compare(other.failed(), one.failed());
 
-    /** The probes of one network that ran after the last outage. All its vantages are counted together. */
+    /** The probes of one network that ran after the last outage. All its agents are counted together. */
     private static final class NetworkCounts {
         private final Network network;
         private ProbeCounts window = ProbeCounts.NONE;

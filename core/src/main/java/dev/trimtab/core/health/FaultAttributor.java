@@ -239,7 +239,7 @@ final class FaultAttributor {
 
     /**
      * Whether every target fails before HTTP starts, all with the same failure class. Several vendors and the origin do
-     * not fail like that at once, so the vantages are suspect.
+     * not fail like that at once, so the agents are suspect.
      */
     private boolean allFailBelowHttp() {
         return allTargetsFail()

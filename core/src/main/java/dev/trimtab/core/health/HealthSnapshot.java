@@ -23,31 +23,31 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 
-/** The state of every check at every vantage, and which vantages are trusted. Immutable. */
+/** The state of every check at every agent, and which agents are trusted. Immutable. */
 public final class HealthSnapshot {
     public static final HealthSnapshot NONE = new HealthSnapshot(new TreeMap<>(), Optional.empty(), Set.of());
 
     /** With fewer report lines than this, one thread is faster than several. */
     private static final int PARALLEL_LINES_MIN = 20_000;
 
-    private final SortedMap<VantageId, VantageState> byVantage;
+    private final SortedMap<VantageId, AgentState> byVantage;
     private final Optional<Spec> spec;
     private final Set<SteeredName> changedNames;
     private final List<Voter> voters = new ArrayList<>();
 
-    /** A trusted vantage, and the number of its network, counted from 0. */
-    private record Voter(VantageState vantageState, int network) {}
+    /** A trusted agent, and the number of its network, counted from 0. */
+    private record Voter(AgentState agentState, int network) {}
 
     private HealthSnapshot(
-            SortedMap<VantageId, VantageState> byVantage, Optional<Spec> spec, Set<SteeredName> changedNames) {
+            SortedMap<VantageId, AgentState> byVantage, Optional<Spec> spec, Set<SteeredName> changedNames) {
         this.byVantage = Collections.unmodifiableSortedMap(byVantage);
         this.spec = spec;
         this.changedNames = Collections.unmodifiableSet(changedNames);
         Map<Network, Integer> networks = new HashMap<>();
-        for (VantageState vantageState : byVantage.values()) {
-            if (vantageState.mute().isEmpty()) {
-                int network = networks.computeIfAbsent(vantageState.vantage().network(), added -> networks.size());
-                voters.add(new Voter(vantageState, network));
+        for (AgentState agentState : byVantage.values()) {
+            if (agentState.mute().isEmpty()) {
+                int network = networks.computeIfAbsent(agentState.vantage().network(), added -> networks.size());
+                voters.add(new Voter(agentState, network));
             }
         }
     }
@@ -60,8 +60,8 @@ public final class HealthSnapshot {
     public HealthSnapshot next(Spec configured, SortedMap<VantageId, ReceivedReport> reports, Instant now) {
         Set<SteeredName> changes = ConcurrentHashMap.newKeySet();
         Map<List<CheckId>, ReportLayout> newLayouts = new ConcurrentHashMap<>();
-        SortedMap<VantageId, VantageState> next = new ConcurrentSkipListMap<>();
-        // No vantage depends on another here.
+        SortedMap<VantageId, AgentState> next = new ConcurrentSkipListMap<>();
+        // No agent depends on another here.
         Collection<VantageSpec> vantages = configured.vantages().values();
         (newLines(reports) < PARALLEL_LINES_MIN ? vantages.stream() : vantages.parallelStream())
                 .forEach(vantage -> Optional.ofNullable(reports.get(vantage.id()))
@@ -69,18 +69,18 @@ public final class HealthSnapshot {
                         .or(() -> Optional.ofNullable(byVantage.get(vantage.id()))
                                 .filter(silent -> silent.layout().isOf(configured))
                                 .map(silent -> silent.aged(changes, now)))
-                        .ifPresent(vantageState -> next.put(vantage.id(), vantageState)));
+                        .ifPresent(agentState -> next.put(vantage.id(), agentState)));
         boolean sameSpec = isOf(configured);
         if (sameSpec && next.equals(byVantage)) {
             return changedNames.isEmpty() ? this : new HealthSnapshot(byVantage, spec, Set.of());
         }
-        SortedMap<VantageId, VantageState> checked = FaultyVantages.withMutes(configured, next, now);
+        SortedMap<VantageId, AgentState> checked = FaultyAgents.withMutes(configured, next, now);
         boolean all = !sameSpec || !trusted(byVantage).equals(trusted(checked));
         return new HealthSnapshot(
                 checked, Optional.of(configured), all ? configured.names().keySet() : changes);
     }
 
-    private VantageState next(
+    private AgentState next(
             Spec configured,
             VantageSpec vantage,
             ReceivedReport received,
@@ -88,13 +88,13 @@ public final class HealthSnapshot {
             Set<SteeredName> changes,
             Instant now) {
         long arrivedAt = ClockSkewGuard.happened(received.at(), now).toEpochMilli();
-        VantageState before = byVantage.get(vantage.id());
+        AgentState before = byVantage.get(vantage.id());
         // Another process may have started earlier: the feed accepts it again once a second one with the same identity
         // is silent.
         if (before == null || received.report().epoch() != before.report().epoch()) {
             changes.addAll(configured.names().keySet());
             ReportLayout layout = layout(configured, received.report(), newLayouts);
-            return VantageState.first(vantage, layout, received.report(), arrivedAt, now);
+            return AgentState.first(vantage, layout, received.report(), arrivedAt, now);
         }
         boolean repeated = !received.report().newerThan(before.report());
         Report newest = repeated ? before.report() : received.report();
@@ -109,11 +109,11 @@ public final class HealthSnapshot {
         return repeated ? before.aged(changes, now) : before.next(newest, arrivedAt, changes, now);
     }
 
-    /** The layout of a report. Vantages with the same checks share one. */
+    /** The layout of a report. Agents with the same checks share one. */
     private ReportLayout layout(Spec configured, Report report, Map<List<CheckId>, ReportLayout> newLayouts) {
         List<CheckId> checks = report.observations().checks();
         return byVantage.values().stream()
-                .map(VantageState::layout)
+                .map(AgentState::layout)
                 .filter(known -> known.isOf(configured) && known.checks().equals(checks))
                 .findFirst()
                 .orElseGet(() -> newLayouts.computeIfAbsent(checks, list -> new ReportLayout(configured, list)));
@@ -133,7 +133,7 @@ public final class HealthSnapshot {
                 .sum();
     }
 
-    private static List<VantageId> trusted(SortedMap<VantageId, VantageState> all) {
+    private static List<VantageId> trusted(SortedMap<VantageId, AgentState> all) {
         return all.entrySet().stream()
                 .filter(vantage -> vantage.getValue().mute().isEmpty())
                 .map(Map.Entry::getKey)
@@ -148,35 +148,35 @@ public final class HealthSnapshot {
         return changedNames;
     }
 
-    /** Why a vantage is muted; empty for a trusted one and for one without reports. */
-    public Optional<VantageMute> mute(VantageId vantage) {
-        return Optional.ofNullable(byVantage.get(vantage)).flatMap(VantageState::mute);
+    /** Why an agent is muted; empty for a trusted one and for one without reports. */
+    public Optional<AgentMute> mute(VantageId vantage) {
+        return Optional.ofNullable(byVantage.get(vantage)).flatMap(AgentState::mute);
     }
 
-    /** Why a vantage cannot run any probe; empty when it can. */
-    public Optional<VantageMute> cannotProbe(VantageId vantage) {
-        return Optional.ofNullable(byVantage.get(vantage)).flatMap(VantageState::cannotProbe);
+    /** Why an agent cannot run any probe; empty when it can. */
+    public Optional<AgentMute> cannotProbe(VantageId vantage) {
+        return Optional.ofNullable(byVantage.get(vantage)).flatMap(AgentState::cannotProbe);
     }
 
-    /** The checks of a name at all trusted vantages, ordered by vantage and address family. */
+    /** The checks of a name at all trusted agents, ordered by agent and address family. */
     List<CheckView> checks(SteeredName name) {
         List<CheckView> checks = new ArrayList<>();
         ReportLayout layout = null;
         int[] positions = {};
         for (Voter voter : voters) {
-            VantageState vantageState = voter.vantageState();
-            if (vantageState.layout() != layout) {
-                layout = vantageState.layout();
+            AgentState agentState = voter.agentState();
+            if (agentState.layout() != layout) {
+                layout = agentState.layout();
                 positions = layout.positions(name);
             }
             for (int position : positions) {
                 checks.add(new CheckView(
-                        vantageState,
+                        agentState,
                         voter.network(),
                         position,
                         layout.check(position),
                         layout.kind(position),
-                        vantageState.checkState(position)));
+                        agentState.checkState(position)));
             }
         }
         return checks;

@@ -1,7 +1,7 @@
 package dev.trimtab.core.health;
 
 /**
- * Health of one check at one vantage, and so the vote of that vantage. {@link Verdict.State} is the health of a target.
+ * Health of one check at one agent, and so the vote of that agent. {@link Verdict.State} is the health of a target.
  * UNKNOWN is a state of its own and never counts as healthy or as unhealthy.
  *
  * <p>Every check starts as UNKNOWN. If it started as healthy, a restart during an outage would send users back to the

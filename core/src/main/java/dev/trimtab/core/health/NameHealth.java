@@ -73,7 +73,7 @@ public final class NameHealth {
     }
 
     /**
-     * Evaluates the name with this snapshot. {@link Voters} says which vantages count in a region.
+     * Evaluates the name with this snapshot. {@link Voters} says which agents count in a region.
      *
      * @param hasUsers whether DNS may send users to a target; only {@link BrokenRequests} asks
      */
@@ -128,7 +128,7 @@ public final class NameHealth {
     }
 
     /**
-     * Vantages of other regions can complete a quorum or show an outage. They cannot overrule the region's own vantages, because
+     * Agents of other regions can complete a quorum or show an outage. They cannot overrule the region's own agents, because
      * most users may be near those.
      */
     private static TargetEvaluation ownOrAll(TargetEvaluation own, TargetEvaluation withOthers) {

@@ -14,7 +14,7 @@ public record ProbeCounts(int probes, int failed) {
     /** Smaller terms do not change a sum of about one. */
     private static final double NEGLIGIBLE = 1e-20;
 
-    /** Counts without failures, by number of probes: enough for half an hour of 30 vantages. */
+    /** Counts without failures, by number of probes: enough for half an hour of 30 agents. */
     private static final ProbeCounts[] CLEAN = IntStream.range(0, 6_000)
             .mapToObj(probes -> new ProbeCounts(probes, 0))
             .toArray(ProbeCounts[]::new);

@@ -1,7 +1,7 @@
 package dev.trimtab.core.health;
 
 /**
- * Probes of one check by one vantage, counted per minute over the last half hour. {@link CheckStatePage} stores the
+ * Probes of one check by one agent, counted per minute over the last half hour. {@link CheckStatePage} stores the
  * fields of many of these and shares the arrays, which are never changed after creation. The arrays are only as long as
  * the history, and empty without failures.
  *

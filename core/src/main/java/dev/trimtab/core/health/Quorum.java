@@ -123,9 +123,9 @@ record Quorum(Verdict.State state, int reporting, int agreeing, Supplier<String>
         return asn == other;
     }
 
-    /** The state of each network. A network is UNKNOWN when half of its vantages contradict the other half. */
+    /** The state of each network. A network is UNKNOWN when half of its agents contradict the other half. */
     private static Map<Network, HealthState> byNetwork(List<Vote> votes) {
-        // A vantage with one failing address family is unhealthy: its users of that family get no answer.
+        // An agent with one failing address family is unhealthy: its users of that family get no answer.
         Map<VantageId, Vote> worst = new HashMap<>();
         Set<Network> several = new HashSet<>();
         Map<Network, HealthState> states = new HashMap<>();

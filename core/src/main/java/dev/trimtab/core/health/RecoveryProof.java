@@ -41,10 +41,10 @@ public record RecoveryProof(int needed, SortedMap<CdnId, Networks> after) {
         static final Networks NONE = new Networks(0, 0, 0);
 
         /**
-         * Counts the networks in which a target fails. A network counts as passed when, at one of its vantages,
+         * Counts the networks in which a target fails. A network counts as passed when, at one of its agents,
          * everything that fails at the failing target passes at the other one.
          *
-         * @param failing checks of the failing target, ordered by vantage
+         * @param failing checks of the failing target, ordered by agent
          * @param target the other target
          */
         static Networks of(List<CheckView> failing, CdnId target) {
@@ -58,12 +58,12 @@ public record RecoveryProof(int needed, SortedMap<CdnId, Networks> after) {
                 if ((one.kind().userPath() || one.kind().queriesDns())
                         && one.checkState().state() == HealthState.UNHEALTHY) {
                     anyFails = true;
-                    allPass &= one.vantageState().passesAt(one.position(), target);
+                    allPass &= one.agentState().passesAt(one.position(), target);
                     if (one.checkState().keepsFailing()) {
                         lasting.set(one.network());
                     }
                 }
-                if (i + 1 == failing.size() || failing.get(i + 1).vantageState() != one.vantageState()) {
+                if (i + 1 == failing.size() || failing.get(i + 1).agentState() != one.agentState()) {
                     if (anyFails) {
                         all.set(one.network());
                         passed.set(one.network(), allPass || passed.get(one.network()));

@@ -6,8 +6,8 @@ import java.util.function.IntUnaryOperator;
 /**
  * When a report was created and when it arrived, in milliseconds.
  *
- * @param madeAt by the vantage's own clock, so that the transfer time of reports does not change the order of probes.
- *     Comparable only with other such times of the same vantage
+ * @param madeAt by the agent's own clock, so that the transfer time of reports does not change the order of probes.
+ *     Comparable only with other such times of the same agent
  * @param arrivedAt by the controller's clock, since 1970
  */
 record ReportTime(long madeAt, long arrivedAt) {
@@ -42,7 +42,7 @@ record ReportTime(long madeAt, long arrivedAt) {
                 && newest.blindTotal(position) == lines.blindTotal(before);
     }
 
-    /** Start of a check's newest probe by the vantage's clock; its end when the duration is unknown. */
+    /** Start of a check's newest probe by the agent's clock; its end when the duration is unknown. */
     long began(ReportLines lines, int position) {
         return madeAt - lines.ageMillis(position) - lines.totalMicros(position) / 1_000;
     }

@@ -31,7 +31,7 @@ import java.util.function.Supplier;
  *
  * <ol>
  *   <li>It creates a {@code TargetEvaluation} for each target. Each vantage has one vote for each address family, that of
- *       its worst check on the users' path; vantages that are at fault themselves have no vote ({@link FaultyVantages}).
+ *       its worst check on the users' path; vantages that are at fault themselves have no vote ({@link FaultyAgents}).
  *       The target is down if a {@link Quorum} of networks votes {@code UNHEALTHY} and the same probe fails for a quorum,
  *       or if the target's host name does not resolve for a quorum.
  *   <li>If no target is usable, {@link BrokenRequests} may evaluate them again, without the requests that fail at all of them.
@@ -83,7 +83,7 @@ final class TargetEvaluation {
     /** Built on demand, because most verdicts are unchanged. */
     private Supplier<String> reason;
 
-    /** @param checks of the target at all vantages that count for the region */
+    /** @param checks of the target at all agents that count for the region */
     TargetEvaluation(CdnSpec cdn, NameSpec name, List<CheckView> checks, Baseline baseline, Instant now) {
         this.cdn = cdn;
         this.checks = checks;
@@ -113,7 +113,7 @@ final class TargetEvaluation {
         adjustState();
     }
 
-    /** One vote for each vantage and address family: that of the worst check on the users' path, the first of equals. */
+    /** One vote for each agent and address family: that of the worst check on the users' path, the first of equals. */
     private static List<Vote> votes(List<CheckView> checks) {
         List<Vote> votes = new ArrayList<>(checks.size());
         for (CheckView check : checks) {
@@ -326,7 +326,7 @@ final class TargetEvaluation {
         return known() && (downOrPartlyFailing() || trimmedWindow().exceeds(evidence.cleanLimit(), CheckHealth.ALPHA));
     }
 
-    /** The newest probes of each request on the users' path, summed over the vantages. */
+    /** The newest probes of each request on the users' path, summed over the agents. */
     Map<CheckId.Request, ProbeCounts> byRequest(int newest) {
         Map<CheckId.Request, ProbeCounts> byRequest = new LinkedHashMap<>();
         for (CheckView one : counted) {

@@ -128,7 +128,7 @@ public record Verdict(
     }
 
     /**
-     * When the present outage began for most vantages that see it. {@link #since} may be much earlier: a few errors of the origin
+     * When the present outage began for most agents that see it. {@link #since} may be much earlier: a few errors of the origin
      * are ORIGIN_FAULT, too.
      */
     public Instant downSince() {

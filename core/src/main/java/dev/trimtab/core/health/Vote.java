@@ -10,7 +10,7 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * The health of one target over one address family as one vantage sees it: that of the worst check on the users' path.
+ * The health of one target over one address family as one agent sees it: that of the worst check on the users' path.
  * Without that address family the vote is {@code UNKNOWN} and does not count.
  */
 public record Vote(
@@ -43,7 +43,7 @@ public record Vote(
         return check.probe() + " of " + check.host() + ": " + health.reason();
     }
 
-    /** Why the vantage could not run its newest probe; empty when it could. */
+    /** Why the agent could not run its newest probe; empty when it could. */
     public Optional<String> blindReason() {
         return state() == HealthState.UNKNOWN && health.reason().startsWith(CheckHealth.BLIND)
                 ? Optional.of(health.reason().substring(CheckHealth.BLIND.length()))
@@ -65,7 +65,7 @@ public record Vote(
                 && cause().equals(Optional.of(FailureClass.CHALLENGE));
     }
 
-    /** Whether another vote comes from the same vantage over the same address family. */
+    /** Whether another vote comes from the same agent over the same address family. */
     public boolean sameVoter(Vote other) {
         return family() == other.family() && vantage.equals(other.vantage);
     }

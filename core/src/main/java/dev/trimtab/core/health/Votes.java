@@ -11,7 +11,7 @@ import java.util.Objects;
 import java.util.RandomAccess;
 
 /**
- * The votes of a verdict, stored by field: with 30 vantages, an object for each vote would take most of a name's memory.
+ * The votes of a verdict, stored by field: with 30 agents, an object for each vote would take most of a name's memory.
  * Immutable.
  */
 final class Votes extends AbstractList<Vote> implements RandomAccess {

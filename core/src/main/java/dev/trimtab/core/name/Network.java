@@ -1,7 +1,7 @@
 package dev.trimtab.core.name;
 
 /**
- * The network of a vantage, identified by its autonomous system number. Quorums count networks, not vantages.
+ * The network of an agent, identified by its autonomous system number. Quorums count networks, not agents.
  *
  * @param asn 1 to 4 294 967 295 (RFC 6793)
  */

@@ -1,5 +1,5 @@
 /**
- * Identifiers and basic values: names, CDNs, regions, vantages, networks and shares. Their constructors reject invalid
+ * Identifiers and basic values: names, CDNs, regions, agents, networks and shares. Their constructors reject invalid
  * values.
  */
 @NullMarked

@@ -15,7 +15,7 @@ public sealed interface Outcome {
     /** Users would have got an error, a wrong page or no answer. */
     record Fail(FailureClass failureClass) implements Outcome {}
 
-    /** The probe could not run because of a fault of the vantage. It says nothing about the target. */
+    /** The probe could not run because of a fault of the agent. It says nothing about the target. */
     record Blind() implements Outcome {}
 
     @JsonProperty("outcome")

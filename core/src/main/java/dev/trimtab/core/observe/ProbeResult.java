@@ -20,7 +20,7 @@ public record ProbeResult(
         INTERVAL,
         /** Ran on a new connection immediately after a failure. */
         CONFIRMATION,
-        /** Ran because another vantage reported a failure of the target. */
+        /** Ran because another agent reported a failure of the target. */
         SUSPICION
     }
 }

@@ -20,14 +20,14 @@ public record Report(
         Control control,
         ResolverView resolver) {
     /**
-     * Whether the vantage reaches its control group: hosts that have nothing to do with the steered names. Only append
+     * Whether the agent reaches its control group: hosts that have nothing to do with the steered names. Only append
      * to this enum.
      */
     public enum Control {
         /** No control group, or not probed yet. */
         UNKNOWN,
         SEEN,
-        /** The vantage or its network is at fault: it is muted. */
+        /** The agent or its network is at fault: it is muted. */
         LOST
     }
 
@@ -41,7 +41,7 @@ public record Report(
         this(vantage, epoch, sequence, assignment, ReportLines.of(observations), control, ResolverView.NONE);
     }
 
-    /** Whether this report is newer than another one of the same vantage. */
+    /** Whether this report is newer than another one of the same agent. */
     public boolean newerThan(Report other) {
         return epoch > other.epoch || (epoch == other.epoch && sequence > other.sequence);
     }
@@ -60,7 +60,7 @@ public record Report(
                 : this;
     }
 
-    /** The same report with the answers of the vantage's resolver. */
+    /** The same report with the answers of the agent's resolver. */
     public Report with(ResolverView view) {
         return new Report(vantage, epoch, sequence, assignment, observations, control, view);
     }

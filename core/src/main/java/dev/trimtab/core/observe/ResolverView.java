@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a vantage's own resolver answers for each steered name, and so what users of its network get. Shows how far a
+ * What an agent's own resolver answers for each steered name, and so what users of its network get. Shows how far a
  * DNS change has spread; it is no vote on health. Immutable.
  */
 public final class ResolverView {

@@ -168,7 +168,7 @@ public final class TargetComparison {
         if (left.allFailed() && taken.failed() == 0) {
             return true;
         }
-        // Without failures in the last probes, the longer period decides. A vantage with a cached address does not
+        // Without failures in the last probes, the longer period decides. An agent with a cached address does not
         // notice a deleted DNS name, so the verdict counts for that.
         boolean fails = left.failed() > 0 || unresolved;
         // At the start of a partial fault, a single error of the other target may be the first of the same fault.

@@ -19,7 +19,7 @@ public record DetectSpec(
     /** An agent sends at most this many suspicions per second. */
     public static final int SUSPICIONS_PER_SECOND = 25;
 
-    /** Every vantage probes every target. */
+    /** Every agent probes every target. */
     public static final int ALL = 0;
 
     /** Default for {@code budget}. */
@@ -51,7 +51,7 @@ public record DetectSpec(
         }
     }
 
-    /** Settings with which every vantage probes every target. */
+    /** Settings with which every agent probes every target. */
     public DetectSpec(Duration interval, Duration timeout, int fall, int rise, Duration window, int budget) {
         this(interval, timeout, fall, rise, window, budget, ALL);
     }
@@ -66,7 +66,7 @@ public record DetectSpec(
         return replicas == ALL ? this : new DetectSpec(interval, timeout, fall, rise, window, budget);
     }
 
-    /** Suspicions of other vantages cause at most one additional probe in this time. */
+    /** Suspicions of other agents cause at most one additional probe in this time. */
     public Duration suspicionInterval() {
         return interval.dividedBy(2);
     }

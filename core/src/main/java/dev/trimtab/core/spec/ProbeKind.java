@@ -60,7 +60,7 @@ public enum ProbeKind {
     }
 
     /**
-     * Whether other vantages should probe at once after a first failure. Not for a vendor's status page, which is the
+     * Whether other agents should probe at once after a first failure. Not for a vendor's status page, which is the
      * same from everywhere.
      */
     public boolean sendsSuspicion() {

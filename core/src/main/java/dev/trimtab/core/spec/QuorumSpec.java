@@ -3,7 +3,7 @@ package dev.trimtab.core.spec;
 import com.fasterxml.jackson.annotation.JsonProperty;
 
 /**
- * How many networks of vantages a verdict needs.
+ * How many networks of agents a verdict needs.
  *
  * @param networks networks that must agree
  * @param reporting networks that must have a result

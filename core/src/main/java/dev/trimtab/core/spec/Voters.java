@@ -5,8 +5,8 @@ import java.util.Collection;
 import java.util.List;
 
 /**
- * The vantages that have a vote in one region of a name. {@code default} also has those of the regions that the name does not
- * steer separately, as it has their users. A region without vantages of its own uses all of them.
+ * The agents that have a vote in one region of a name. {@code default} also has those of the regions that the name does not
+ * steer separately, as it has their users. A region without agents of its own uses all of them.
  *
  * @param steered the regions that the name steers separately
  */
@@ -29,7 +29,7 @@ public record Voters(RegionId region, List<RegionId> steered) {
         return false;
     }
 
-    /** Whether the users near a vantage get the shares of this region. */
+    /** Whether the users near an agent get the shares of this region. */
     public boolean represents(VantageSpec vantage) {
         return isOwn(vantage) || (region.equals(RegionId.DEFAULT) && !steered.contains(vantage.region()));
     }

@@ -18,12 +18,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 
-/** Reads from the newest reports what the resolvers of the vantages answer. Used by one thread. */
+/** Reads from the newest reports what the resolvers of the agents answer. Used by one thread. */
 public final class ResolverAnswers {
     /** Calculated once for each list of checks. */
     private final Map<VantageId, AnswerLayout> orders = new HashMap<>();
 
-    /** Answers of the resolver of one vantage. */
+    /** Answers of the resolver of one agent. */
     public record Seen(VantageId vantage, RegionId region, AnswerLayout order, ResolverView view) {
         /** Whether the resolver's answer for the name is known. */
         public boolean answers(SteeredName name) {
@@ -42,13 +42,13 @@ public final class ResolverAnswers {
         }
     }
 
-    /** The answers of all vantages with a fresh report. */
+    /** The answers of all agents with a fresh report. */
     public List<Seen> of(Spec spec, SortedMap<VantageId, ReceivedReport> reports, Instant now) {
         List<Seen> seen = new ArrayList<>();
         reports.forEach((id, received) -> {
             ResolverView view = received.report().resolver();
             VantageSpec vantage = spec.vantages().get(id);
-            boolean fresh = !now.isAfter(received.at().plus(RoundView.VantageView.REPORT_AGE_MAX));
+            boolean fresh = !now.isAfter(received.at().plus(RoundView.AgentView.REPORT_AGE_MAX));
             if (vantage != null && fresh && view.size() > 0) {
                 seen.add(new Seen(id, vantage.region(), order(id, view.checks()), view));
             }
@@ -60,7 +60,7 @@ public final class ResolverAnswers {
     private AnswerLayout order(VantageId vantage, List<CheckId> checks) {
         AnswerLayout known = orders.get(vantage);
         if (known == null || known.checks() != checks) {
-            // Vantages with the same checks share the result.
+            // Agents with the same checks share the result.
             known = orders.values().stream()
                     .filter(other -> other.checks().equals(checks))
                     .findFirst()

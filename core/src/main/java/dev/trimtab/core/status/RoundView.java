@@ -1,7 +1,7 @@
 package dev.trimtab.core.status;
 
 import dev.trimtab.core.gate.OriginGate;
-import dev.trimtab.core.health.VantageMute;
+import dev.trimtab.core.health.AgentMute;
 import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.Network;
 import dev.trimtab.core.name.ProviderId;
@@ -40,7 +40,7 @@ public record RoundView(
         Instant at,
         Spec spec,
         Optional<Leadership.Lease> lease,
-        SortedMap<VantageId, VantageView> vantages,
+        SortedMap<VantageId, AgentView> vantages,
         SortedMap<SteeredName, NameView> names,
         List<NameView> processed,
         SortedMap<ProviderId, TestWriteHistory> testWrites,
@@ -60,7 +60,7 @@ public record RoundView(
             Instant at,
             Spec spec,
             Optional<Leadership.Lease> lease,
-            SortedMap<VantageId, VantageView> vantages,
+            SortedMap<VantageId, AgentView> vantages,
             SortedMap<SteeredName, NameView> names,
             SortedMap<ProviderId, TestWriteHistory> testWrites,
             List<SteeredName> orphans,
@@ -109,17 +109,13 @@ public record RoundView(
     }
 
     /**
-     * State of a vantage.
+     * State of an agent.
      *
      * @param reportAge age of the newest report; empty when there was none since this controller started
-     * @param muted why its reports do not count although it runs; empty for a vantage that counts, and for a silent one
+     * @param muted why its reports do not count although it runs; empty for an agent that counts, and for a silent one
      */
-    public record VantageView(
-            VantageId id,
-            Network network,
-            Optional<Duration> reportAge,
-            int observations,
-            Optional<VantageMute> muted) {
+    public record AgentView(
+            VantageId id, Network network, Optional<Duration> reportAge, int observations, Optional<AgentMute> muted) {
         /** An agent sends a report every second, so several are missing after this time. */
         public static final Duration REPORT_AGE_MAX = Duration.ofSeconds(5);
 
@@ -128,8 +124,8 @@ public record RoundView(
         }
 
         /** A copy that does not count, for this reason. */
-        public VantageView with(VantageMute because) {
-            return new VantageView(id, network, reportAge, observations, Optional.of(because));
+        public AgentView with(AgentMute because) {
+            return new AgentView(id, network, reportAge, observations, Optional.of(because));
         }
 
         /** Whether its reports count for a quorum. */

@@ -1,5 +1,5 @@
 /**
- * The result of a round: the state of every name, vantage and provider. Start reading at {@link
+ * The result of a round: the state of every name, agent and provider. Start reading at {@link
  * dev.trimtab.core.status.RoundView}.
  */
 @NullMarked

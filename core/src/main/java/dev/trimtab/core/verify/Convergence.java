@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * How a plan spread to the resolvers of the vantages, and so to users, over time. A resolver follows the plan when it
+ * How a plan spread to the resolvers of the agents, and so to users, over time. A resolver follows the plan when it
  * returns an answer that has a share in it.
  *
  * @param since when the plan was decided
@@ -20,12 +20,12 @@ public record Convergence(
         @JsonProperty("generation") Generation generation,
         @JsonProperty("since") Instant since,
         @JsonProperty("points") List<Point> points) {
-    /** Each vantage usually adds one or two points. Beyond this limit, only the last point is updated. */
+    /** Each agent usually adds one or two points. Beyond this limit, only the last point is updated. */
     static final int POINTS_MAX = 32;
 
     /**
-     * @param following vantages whose resolver follows the plan
-     * @param asked vantages whose resolver answers
+     * @param following agents whose resolver follows the plan
+     * @param asked agents whose resolver answers
      */
     public record Point(
             @JsonProperty("after") @SentAs("afterMs") Duration after,

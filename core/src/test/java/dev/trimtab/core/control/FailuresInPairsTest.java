@@ -34,7 +34,7 @@ class FailuresInPairsTest {
         assertThat(verdict().evidence().fresh().failed()).isZero();
     }
 
-    /** Each vantage sees four probes pass and two fail, never at the same time as another. */
+    /** Each agent sees four probes pass and two fail, never at the same time as another. */
     private void failsInPairs(List<String> vantages) {
         for (int second = 0; second < 300; second++) {
             world.seenOnlyBy.clear();

@@ -68,8 +68,8 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /**
- * Three vantages in three networks, two edges at 50/50, an origin with a capacity of 20 %, one name, and a clock that
- * the test controls. Every second each vantage probes each target (and repeats a failed probe immediately), and the
+ * Three agents in three networks, two edges at 50/50, an origin with a capacity of 20 %, one name, and a clock that
+ * the test controls. Every second each agent probes each target (and repeats a failed probe immediately), and the
  * control loop runs four rounds.
  */
 public final class World {
@@ -109,7 +109,7 @@ public final class World {
     public final List<String> silent = new ArrayList<>();
     public final Map<String, Report.Control> controls = new TreeMap<>();
     public final TreeMap<SteeredName, PlanStore.Memory> stored = new TreeMap<>();
-    /** Answers of the resolvers, by vantage. */
+    /** Answers of the resolvers, by agent. */
     public final Map<String, CdnId> resolved = new TreeMap<>();
 
     /** Agents whose resolvers find no records. */
@@ -117,7 +117,7 @@ public final class World {
 
     private final TreeMap<VantageId, TreeMap<TargetId, CheckTally>> tallies = new TreeMap<>();
     private final TreeMap<VantageId, ReceivedReport> reports = new TreeMap<>();
-    /** Vantages whose reports the controllers refuse. */
+    /** Agents whose reports the controllers refuse. */
     public final TreeMap<VantageId, ObservationFeed.Refused> refused = new TreeMap<>();
 
     private final ObservationFeed feed = new ObservationFeed() {
@@ -294,7 +294,7 @@ public final class World {
         reload(Specs.from(spec).names(names.values()));
     }
 
-    /** Changes every name. The vantages probe its new targets, which work. */
+    /** Changes every name. The agents probe its new targets, which work. */
     World withNames(UnaryOperator<NameSpecBuilder> change) {
         SpecBuilder next = Specs.from(spec);
         spec.names().values().forEach(name -> next.name(change.apply(Specs.from(name))));
@@ -314,7 +314,7 @@ public final class World {
         return this;
     }
 
-    /** Adds a region with this part of the users, and a vantage in a network of its own for each name. */
+    /** Adds a region with this part of the users, and an agent in a network of its own for each name. */
     World with(RegionId region, int usersBp, List<String> vantages) {
         SpecBuilder next = Specs.from(spec).region(region, usersBp);
         long network = 64_500L + spec.vantages().size();

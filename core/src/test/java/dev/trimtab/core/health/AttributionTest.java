@@ -20,7 +20,7 @@ import java.util.Objects;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
-/** Attribution of faults to edge, origin, path, DNS, challenge pages or the vantages. */
+/** Attribution of faults to edge, origin, path, DNS, challenge pages or the agents. */
 class AttributionTest {
     private static final Duration MINUTE = Duration.ofMinutes(1);
     private static final Duration OFTEN = Duration.ofSeconds(10);

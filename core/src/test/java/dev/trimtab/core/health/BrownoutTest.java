@@ -250,7 +250,7 @@ class BrownoutTest {
         Scene scene = scene(new SplittableRandom(8));
         scene.run(Duration.ofMinutes(40));
         Evidence evidence = scene.of(A).evidence();
-        // Six vantages, three checks, one probe per minute. Numbers may lag by up to a tenth.
+        // Six agents, three checks, one probe per minute. Numbers may lag by up to a tenth.
         assertThat(evidence.halfHour().probes()).isBetween(480, 540);
         assertThat(evidence.window().probes()).isBetween(80, 90);
         assertThat(evidence.last()).isEqualTo(new ProbeCounts(36, 0));

@@ -250,7 +250,7 @@ class JudgingSwitchesTest {
 
     @ParameterizedTest
     @CsvSource({
-        // vantages in default, vantages that see an outage, whether eu is steered separately
+        // agents in default, agents that see an outage, whether eu is steered separately
         "2, 0 1, false, UNHEALTHY",
         "2, 2 3 4 5, false, UNHEALTHY",
         "2, 2 3 4 5, true, HEALTHY",
@@ -272,13 +272,13 @@ class JudgingSwitchesTest {
         return health.verdicts().get(new RegionId(region)).get(A).state();
     }
 
-    /** Edge A is down for two of six vantages, which are the only ones in Africa. */
+    /** Edge A is down for two of six agents, which are the only ones in Africa. */
     private static NameHealth inTwoRegions() {
         RegionId af = new RegionId("af");
         return inRegions(af, 2, List.of(af, Scene.EU, RegionId.DEFAULT), vantage -> vantage < 2);
     }
 
-    /** The first of six vantages are in one region, the others in {@code eu}. Edge A is down for some of them. */
+    /** The first of six agents are in one region, the others in {@code eu}. Edge A is down for some of them. */
     private static NameHealth inRegions(RegionId first, int inFirst, List<RegionId> steered, IntPredicate down) {
         Scene scene = scene(ProbeKind.APPLICATION);
         scene.run(Duration.ofMinutes(10));

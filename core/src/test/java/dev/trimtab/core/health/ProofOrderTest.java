@@ -49,7 +49,7 @@ class ProofOrderTest {
     private long aEnded;
     private long bEnded;
     private long sequence;
-    private @Nullable VantageState state;
+    private @Nullable AgentState state;
 
     @Test
     void a_pass_before_the_failure_proves_nothing_however_late_it_was_reported() {
@@ -183,7 +183,7 @@ class ProofOrderTest {
         Report report = new Report(VANTAGE.id(), 1, ++sequence, "digest", lines, Report.Control.UNKNOWN);
         Instant now = Instant.ofEpochMilli(arrivedAt);
         state = state == null
-                ? VantageState.first(VANTAGE, LAYOUT, report, arrivedAt, now)
+                ? AgentState.first(VANTAGE, LAYOUT, report, arrivedAt, now)
                 : state.next(report, arrivedAt, new HashSet<>(), now);
     }
 

@@ -39,8 +39,8 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Test installation with two edges, an origin, vantages in chosen networks and probes of chosen kinds. The test
- * controls the clock and the result of every probe. One tick is one interval: every vantage runs each check once, and
+ * Test installation with two edges, an origin, agents in chosen networks and probes of chosen kinds. The test
+ * controls the clock and the result of every probe. One tick is one interval: every agent runs each check once, and
  * once more after a failure.
  */
 public final class Scene {
@@ -65,7 +65,7 @@ public final class Scene {
         }
     }
 
-    /** The fault that a vantage currently sees at a CDN for a kind of probe. */
+    /** The fault that an agent currently sees at a CDN for a kind of probe. */
     public interface Faults {
         Fault at(int vantage, CdnId cdn, ProbeKind kind);
     }
@@ -89,7 +89,7 @@ public final class Scene {
     private long sequence;
     long epoch = 1;
 
-    /** @param networks the network of each vantage */
+    /** @param networks the network of each agent */
     public Scene(SplittableRandom random, Duration interval, List<Integer> networks, ProbeKind... kinds) {
         this.random = random;
         SpecBuilder installation = Specs.empty();

@@ -15,7 +15,7 @@ import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
 final class SharedAddressesTest {
-    /** Vantages 0 to 4 are in the networks 0, 1, 2, 2, 3. */
+    /** Agents 0 to 4 are in the networks 0, 1, 2, 2, 3. */
     private static final Spec SPEC = new Scene(
                     new SplittableRandom(1), Duration.ofMinutes(1), List.of(0, 1, 2, 2, 3), ProbeKind.APPLICATION)
             .spec;

@@ -42,7 +42,7 @@ public record Alert(
         FAILOVER("failover", Event.Severity.WARNING, Duration.ofSeconds(5), Sentence.FULL_SHARE_AGAIN),
         /** Users cannot leave a failing target. The delay hides a state that lasts only from one round to the next. */
         FAILOVER_BLOCKED("failover-blocked", Event.Severity.ALARM, Duration.ofSeconds(2), Sentence.OUTAGE_ENDED),
-        /** No vantage reports, or some names have no quorum. After a restart the reports need some time to arrive. */
+        /** No agent reports, or some names have no quorum. After a restart the reports need some time to arrive. */
         BLIND("blind", Event.Severity.ALARM, Duration.ofSeconds(30), Sentence.REPORT_AGAIN),
         /**
          * A provider accepts no writes, so a failover would not reach it; or it does not say whether a person holds the

@@ -22,7 +22,7 @@ import java.util.function.Consumer;
  * What was measured in a drill run; empty while unknown. {@link DrillLimits} defines the first five times.
  *
  * @param accepted as {@code applied}, for each provider
- * @param curve how the resolvers of the vantages followed the last step
+ * @param curve how the resolvers of the agents followed the last step
  * @param lateBp part of these resolvers that had not followed two TTLs after the providers
  * @param leftBp the CDN's part of all requests at that time, by the signals
  * @param movedBp how much that part changed from the start to the end of the hold

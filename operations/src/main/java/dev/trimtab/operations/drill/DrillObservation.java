@@ -16,7 +16,7 @@ import java.util.SortedMap;
  * @param publishedAt when the newest of these plans was decided
  * @param accepted when each provider had all of them; empty while one has not
  * @param unanswered why it is not known that every authoritative server answers them, and what helps; empty when all do
- * @param curve how the resolvers of the vantages follow the newest plan
+ * @param curve how the resolvers of the agents follow the newest plan
  * @param ttl the longest one of the names
  * @param fails whether the drilled CDN fails
  * @param trouble why the drill must stop or not start
@@ -43,7 +43,7 @@ public record DrillObservation(
                 .isPresent();
     }
 
-    /** Number of vantages whose resolvers were queried since the newest plan. */
+    /** Number of agents whose resolvers were queried since the newest plan. */
     int resolvers() {
         return curve.isEmpty() ? 0 : curve.getLast().asked();
     }

@@ -35,7 +35,7 @@ public final class DrillResults {
         DrillMeasurements measured = run.measured();
         DrillLimits limits = run.limits();
         Result never = run.ended() ? Result.MISSED : Result.OPEN;
-        // Vantages may query no resolver, and a short hold can end before they query it again.
+        // Agents may query no resolver, and a short hold can end before they query it again.
         Result unseen = run.ended() ? Result.UNKNOWN : Result.OPEN;
         Objective accepted = new Objective(ACCEPTED, measured.applied(), limits.applied(), never);
         Objective followed = new Objective(

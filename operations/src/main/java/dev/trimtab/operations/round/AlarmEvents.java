@@ -69,7 +69,7 @@ final class AlarmEvents {
         Instant now = round.at();
         round.processed().forEach(view -> seen(round.spec(), view, now));
         long fresh = round.vantages().values().stream()
-                .filter(RoundView.VantageView::fresh)
+                .filter(RoundView.AgentView::fresh)
                 .count();
         JudgingNetworks judging = JudgingNetworks.of(round);
         boolean blind = judging.counting() < leastNeeded(round.spec());
@@ -111,7 +111,7 @@ final class AlarmEvents {
     }
 
     /**
-     * Whether missing networks are reported now. When all vantages stop reporting, this is reported immediately. Other
+     * Whether missing networks are reported now. When all agents stop reporting, this is reported immediately. Other
      * causes, and a controller that just started, get as long as a probe result stays valid.
      */
     private boolean waitedLongEnough(RoundView round, long fresh) {
@@ -123,7 +123,7 @@ final class AlarmEvents {
         }
         Duration patience = round.spec().names().values().stream()
                 .map(name -> name.detect().staleAfter())
-                .reduce(RoundView.VantageView.REPORT_AGE_MAX, (a, b) -> a.compareTo(b) < 0 ? b : a);
+                .reduce(RoundView.AgentView.REPORT_AGE_MAX, (a, b) -> a.compareTo(b) < 0 ? b : a);
         return now.isAfter(since.plus(patience));
     }
 
@@ -132,7 +132,7 @@ final class AlarmEvents {
      */
     private void controlGroups(RoundView round, long fresh, Instant now) {
         boolean noneCounts = round.vantages().values().stream()
-                .filter(RoundView.VantageView::fresh)
+                .filter(RoundView.AgentView::fresh)
                 .allMatch(vantage -> vantage.muted().isPresent());
         edge(
                 raised,

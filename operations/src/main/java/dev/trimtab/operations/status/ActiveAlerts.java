@@ -278,7 +278,7 @@ public final class ActiveAlerts {
         List<ActiveProblem> alarms = blind.stream()
                 .filter(problem -> problem.severity() == Event.Severity.ALARM)
                 .toList();
-        // Without any vantage, the installation is not complete yet.
+        // Without any agent, the installation is not complete yet.
         if (!alarms.isEmpty() && !round.vantages().isEmpty()) {
             raise(Kind.BLIND, "vantages", round.at(), alarms);
         }

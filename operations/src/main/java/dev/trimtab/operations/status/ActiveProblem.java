@@ -65,7 +65,7 @@ public record ActiveProblem(
         CONTROL_LOOP_STOPPED("control-loop-stopped"),
         /** Users cannot leave a failing target. */
         FAILOVER_BLOCKED("failover-blocked"),
-        /** No vantage can probe some targets because a setting is wrong. */
+        /** No agent can probe some targets because a setting is wrong. */
         NOT_PROBED("not-probed"),
         /** Too few networks report. */
         BLIND("blind"),

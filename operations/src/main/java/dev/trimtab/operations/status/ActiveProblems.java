@@ -188,7 +188,7 @@ public final class ActiveProblems {
                 .filter(name -> !name.spec().steered() || name.spec().automation() == Automation.OBSERVE)
                 .count();
         long fresh = round.vantages().values().stream()
-                .filter(RoundView.VantageView::fresh)
+                .filter(RoundView.AgentView::fresh)
                 .count();
         String works = Sentence.AS_CONFIGURED.with(
                 "names",
@@ -415,7 +415,7 @@ public final class ActiveProblems {
         };
     }
 
-    /** Vantages whose reports do not count in a quorum. */
+    /** Agents whose reports do not count in a quorum. */
     private void vantages() {
         round.vantages()
                 .values()

@@ -192,7 +192,7 @@ public record AnsweredShares(
     }
 
     /**
-     * The vantages whose resolvers do not find the records; empty when these are too few networks to be right, when the records
+     * The agents whose resolvers do not find the records; empty when these are too few networks to be right, when the records
      * may be too new for them, or when the name never had any.
      */
     static SortedSet<VantageId> notFound(RoundView round, NameView name, SyncStatus provider) {
@@ -216,7 +216,7 @@ public record AnsweredShares(
             if (!resolver.answers(id) || (onlyOurs ? resolver.cdn(id).isPresent() : resolver.finds(id))) {
                 continue;
             }
-            RoundView.VantageView vantage = round.vantages().get(resolver.vantage());
+            RoundView.AgentView vantage = round.vantages().get(resolver.vantage());
             if (vantage != null && vantage.counts()) {
                 lost.add(vantage.id());
                 networks.add(vantage.network());
@@ -225,7 +225,7 @@ public record AnsweredShares(
         return networks.size() < name.spec().quorum().networks() ? new TreeSet<>() : lost;
     }
 
-    /** Whether the vantages may still report what their resolvers answered before the last plan. */
+    /** Whether the agents may still report what their resolvers answered before the last plan. */
     static boolean justWritten(RoundView round, NameView name) {
         return name.publication()
                 .filter(published -> !round.at()
@@ -420,7 +420,7 @@ public record AnsweredShares(
         return new AnsweredShares(kept, asking, expiring, vantages);
     }
 
-    /** Whether a CDN has users in any region. The DNS provider may place a resolver in another one than its vantage. */
+    /** Whether a CDN has users in any region. The DNS provider may place a resolver in another one than its agent. */
     private static boolean planned(NameView name, CdnId cdn) {
         return name.publication().stream()
                 .flatMap(published -> published.plan().shares().values().stream())
@@ -490,12 +490,12 @@ public record AnsweredShares(
                 .or(() -> name.publication().map(published -> published.plan().in(region)));
     }
 
-    /** The resolvers that answer something: those of the region's vantages, or all if it has none. */
+    /** The resolvers that answer something: those of the region's agents, or all if it has none. */
     private static List<ResolverAnswers.Seen> resolvers(RoundView round, NameView name, RegionId region) {
         List<ResolverAnswers.Seen> all = round.answers().stream()
                 .filter(resolver -> resolver.finds(name.spec().name()))
                 .filter(resolver -> Optional.ofNullable(round.vantages().get(resolver.vantage()))
-                        .filter(RoundView.VantageView::counts)
+                        .filter(RoundView.AgentView::counts)
                         .isPresent())
                 .toList();
         List<ResolverAnswers.Seen> own = all.stream()

@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Finds names for which no verdict is possible: too few networks report and count, or their vantages cannot probe the
+ * Finds names for which no verdict is possible: too few networks report and count, or their agents cannot probe the
  * targets. DNS of these names is not changed.
  */
 final class BlindNames {

@@ -225,9 +225,9 @@ public record Explanation(
         };
     }
 
-    /** Summarises the votes of vantages that see a target fail. Equal votes are combined. */
+    /** Summarises the votes of agents that see a target fail. Equal votes are combined. */
     private static final class VoteSummary {
-        /** At most this many vantages are named; the others are counted. */
+        /** At most this many agents are named; the others are counted. */
         private static final int NAMED_MAX = 6;
 
         private VoteSummary() {}

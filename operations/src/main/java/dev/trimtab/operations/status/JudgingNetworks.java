@@ -1,6 +1,6 @@
 package dev.trimtab.operations.status;
 
-import dev.trimtab.core.health.VantageMute;
+import dev.trimtab.core.health.AgentMute;
 import dev.trimtab.core.name.Network;
 import dev.trimtab.core.name.VantageId;
 import dev.trimtab.core.spec.VantageSpec;
@@ -23,7 +23,7 @@ import java.util.stream.Collectors;
  * @param leftOut vantages that do not count, by reason
  */
 public record JudgingNetworks(int configured, int counting, SortedMap<String, SortedSet<VantageId>> leftOut) {
-    /** Maximum number of vantages that a sentence names for each reason. */
+    /** Maximum number of agents that a sentence names for each reason. */
     private static final int NAMED = 3;
 
     /** The networks for one region of a name. */
@@ -42,9 +42,9 @@ public record JudgingNetworks(int configured, int counting, SortedMap<String, So
         TreeMap<String, SortedSet<VantageId>> leftOut = new TreeMap<>();
         for (VantageSpec vantage : vantages) {
             configured.add(vantage.network());
-            Optional<RoundView.VantageView> seen =
+            Optional<RoundView.AgentView> seen =
                     Optional.ofNullable(round.vantages().get(vantage.id()));
-            if (seen.filter(RoundView.VantageView::counts).isPresent()) {
+            if (seen.filter(RoundView.AgentView::counts).isPresent()) {
                 counting.add(vantage.network());
             } else {
                 leftOut.computeIfAbsent(why(seen), reason -> new TreeSet<>()).add(vantage.id());
@@ -53,13 +53,13 @@ public record JudgingNetworks(int configured, int counting, SortedMap<String, So
         return new JudgingNetworks(configured.size(), counting.size(), leftOut);
     }
 
-    private static String why(Optional<RoundView.VantageView> seen) {
-        boolean fresh = seen.filter(RoundView.VantageView::fresh).isPresent();
-        return seen.flatMap(RoundView.VantageView::muted)
-                .map(VantageMute::why)
-                // For a silent vantage, an older reason no longer applies.
-                .filter(why -> fresh || why == VantageMute.Why.REPORTS_REFUSED)
-                .map(VantageMute.Why::words)
+    private static String why(Optional<RoundView.AgentView> seen) {
+        boolean fresh = seen.filter(RoundView.AgentView::fresh).isPresent();
+        return seen.flatMap(RoundView.AgentView::muted)
+                .map(AgentMute::why)
+                // For a silent agent, an older reason no longer applies.
+                .filter(why -> fresh || why == AgentMute.Why.REPORTS_REFUSED)
+                .map(AgentMute.Why::words)
                 .orElse("silent");
     }
 

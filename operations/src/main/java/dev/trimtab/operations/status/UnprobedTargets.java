@@ -1,7 +1,7 @@
 package dev.trimtab.operations.status;
 
 import dev.trimtab.core.event.Event;
-import dev.trimtab.core.health.VantageMute;
+import dev.trimtab.core.health.AgentMute;
 import dev.trimtab.core.health.Verdict;
 import dev.trimtab.core.health.Vote;
 import dev.trimtab.core.name.TargetId;
@@ -16,21 +16,21 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Targets with unknown health because no vantage can probe them. A setting is wrong, and waiting does not help.
+ * Targets with unknown health because no agent can probe them. A setting is wrong, and waiting does not help.
  *
  * @param all the targets, counted once for each name; never empty
- * @param why the reason that a vantage reports
+ * @param why the reason that an agent reports
  */
 public record UnprobedTargets(Set<TargetId> all, String why) {
-    /** Empty while at least one vantage can probe each target. */
+    /** Empty while at least one agent can probe each target. */
     public static Optional<UnprobedTargets> of(RoundView round) {
-        boolean anyCounts = round.vantages().values().stream().anyMatch(RoundView.VantageView::counts);
-        // A vantage that can probe nothing at all has no vote.
+        boolean anyCounts = round.vantages().values().stream().anyMatch(RoundView.AgentView::counts);
+        // An agent that can probe nothing at all has no vote.
         Optional<String> everywhere = round.vantages().values().stream()
                 .filter(vantage -> !anyCounts && vantage.fresh())
                 .flatMap(vantage -> vantage.muted().stream())
-                .filter(mute -> mute.why() == VantageMute.Why.CANNOT_LOOK)
-                .map(VantageMute::reason)
+                .filter(mute -> mute.why() == AgentMute.Why.CANNOT_LOOK)
+                .map(AgentMute::reason)
                 .findFirst();
         return of(round.names().values(), everywhere);
     }
@@ -57,7 +57,7 @@ public record UnprobedTargets(Set<TargetId> all, String why) {
         return found.isEmpty() ? Optional.empty() : Optional.of(new UnprobedTargets(found, why));
     }
 
-    /** The reason counts only when no vantage can probe the target. */
+    /** The reason counts only when no agent can probe the target. */
     private static Optional<String> reason(Verdict verdict, Optional<String> everywhere) {
         if (verdict.state() != Verdict.State.UNKNOWN || everywhere.isPresent()) {
             return everywhere.filter(reason -> verdict.state() == Verdict.State.UNKNOWN);

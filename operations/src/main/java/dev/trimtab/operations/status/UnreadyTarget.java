@@ -222,7 +222,7 @@ public record UnreadyTarget(
                 });
     }
 
-    /** The same page from the CDN with the most users, fetched by the same vantage at about the same time. */
+    /** The same page from the CDN with the most users, fetched by the same agent at about the same time. */
     private static Optional<TargetSample> reference(
             NameView name, Map<TargetId, List<TargetSample>> samples, TargetSample sample) {
         TreeMap<Integer, CdnId> byShare = new TreeMap<>();

@@ -37,7 +37,7 @@ import java.util.TreeMap;
  * @param fence empty when the copy must decide like a controller that does not lead
  */
 record NameCopy(Spec spec, NameSpec name, List<RegionId> regions, ShareDivision division, Optional<Long> fence) {
-    /** The probes behind an assumed verdict: as many as three vantages send within five minutes. */
+    /** The probes behind an assumed verdict: as many as three agents send within five minutes. */
     private static final int PROBES = 90;
 
     /** A copy that may move users whatever the mode of the name is. Any fence will do, because nothing is written. */

@@ -171,7 +171,7 @@ class FailoverRecorderTest {
     @Test
     void a_partial_move_from_a_cdn_that_fails_partly_is_recorded() {
         List.of("ams", "fra", "iad").forEach(vantage -> world.resolved.put(vantage, A));
-        // With fall 2, a failed probe and its confirmation would be an outage for that vantage.
+        // With fall 2, a failed probe and its confirmation would be an outage for that agent.
         DetectSpec patient = new DetectSpec(Duration.ofSeconds(1), Duration.ofSeconds(1), 3, 3, Duration.ofMinutes(5));
         world.configure(new TreeMap<>(
                 Map.of(WWW, Specs.from(world.view().spec()).detect(patient).build())));
@@ -255,7 +255,7 @@ class FailoverRecorderTest {
         assertThat(failover().inForce(world.interventions().get(), world.now)).containsExactly(pin);
     }
 
-    /** Each vantage sees every fifth probe fail, in turn. */
+    /** Each agent sees every fifth probe fail, in turn. */
     private void failPartly(Duration time) {
         List<String> vantages = List.of("ams", "fra", "iad");
         for (int second = 0; second < time.toSeconds(); second++) {

@@ -14,7 +14,7 @@ import java.util.SplittableRandom;
 
 /**
  * The resolvers of many users: each keeps an answer for its TTL, and asks the name servers again after it. The first ones
- * are those of the vantages.
+ * are those of the agents.
  */
 final class UserResolvers {
     private static final int COUNT = 200;

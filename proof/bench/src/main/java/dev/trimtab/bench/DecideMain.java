@@ -24,7 +24,7 @@ public final class DecideMain {
     private static final Duration REPEATED_FOR = Duration.ofSeconds(Long.getLong("seconds", 3));
 
     private static final int ROUNDS_MIN = 6;
-    /** Short rounds let a millisecond pass. With many more, the reports of the other vantages would become too old. */
+    /** Short rounds let a millisecond pass. With many more, the reports of the other agents would become too old. */
     private static final int ROUNDS_MAX = 2_000;
 
     private static final Duration MOMENT = Duration.ofMillis(1);
@@ -49,7 +49,7 @@ public final class DecideMain {
 
     private void run() {
         fleet.publishAll();
-        // All vantages have probed all targets again, with the same results.
+        // All agents have probed all targets again, with the same results.
         measure("allProbesNew", round -> fleet.probeAll());
         // A full round: the same, and a change affects all names, so that each is planned again.
         measure("allNamesPlanned", round -> {
@@ -58,7 +58,7 @@ public final class DecideMain {
         });
         printHeap("all healthy");
         measure("nothingNew", round -> fleet.pass(MOMENT));
-        // One vantage has one new result. Its report repeats all others.
+        // One agent has one new result. Its report repeats all others.
         measure("oneProbeNew", round -> {
             fleet.pass(MOMENT);
             fleet.passOne(round);
@@ -68,7 +68,7 @@ public final class DecideMain {
             fleet.pass(MOMENT);
             fleet.failOne((round + 1) * LINES_APART, round * LINES_APART);
         });
-        // All results are new, and every name had failures at one vantage, so that each is evaluated again.
+        // All results are new, and every name had failures at one agent, so that each is evaluated again.
         measure("allNamesEvaluated", fleet::failTenth);
         if (chosen.isEmpty() || chosen.stream().anyMatch(kind -> kind.startsWith("outage"))) {
             outage();

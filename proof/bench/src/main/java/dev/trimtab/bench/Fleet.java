@@ -43,7 +43,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiPredicate;
 
-/** A simulated controller with many names of four targets each. Every vantage has its own network and probes all targets. */
+/** A simulated controller with many names of four targets each. Every agent has its own network and probes all targets. */
 final class Fleet {
     static final int TARGETS = 4;
 
@@ -84,12 +84,12 @@ final class Fleet {
         probeAll((agent, line) -> false);
     }
 
-    /** The same, but the first vantage sees failures at all targets of a tenth of the names, another tenth in each round. */
+    /** The same, but the first agent sees failures at all targets of a tenth of the names, another tenth in each round. */
     void failTenth(int round) {
         probeAll((agent, line) -> agent == 0 && (line / TARGETS + round) % 10 == 0);
     }
 
-    /** The same, but the first CDN fails for all names at all vantages. */
+    /** The same, but the first CDN fails for all names at all agents. */
     void failCdn() {
         probeAll((agent, line) -> line % TARGETS == 0);
     }
@@ -103,13 +103,13 @@ final class Fleet {
         report(agents);
     }
 
-    /** The first vantage probes one check successfully, and reports. */
+    /** The first agent probes one check successfully, and reports. */
     void passOne(int line) {
         agents.getFirst().probeOne(line, new Outcome.Pass());
         report(agents.subList(0, 1));
     }
 
-    /** The first vantage sees a failure. The check that failed before passes, because failures would add up otherwise. */
+    /** The first agent sees a failure. The check that failed before passes, because failures would add up otherwise. */
     void failOne(int line, int before) {
         agents.getFirst().probeOne(line, FleetAgent.FAILURE);
         passOne(before);

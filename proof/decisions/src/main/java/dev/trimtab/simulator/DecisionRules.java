@@ -244,7 +244,7 @@ final class DecisionRules {
     private void sourceFailed(Spec spec, NameView name, Plan before, Plan wanted, Interventions inForce) {
         NameSpec ofName = name.spec();
         Set<Network> wrongNetworks = new HashSet<>();
-        for (SimulatedVantage vantage : world.vantages()) {
+        for (SimulatedAgent vantage : world.vantages()) {
             if (vantage.wrongSince(world.now().minus(EVIDENCE))) {
                 wrongNetworks.add(vantage.place().network());
             }

@@ -10,10 +10,10 @@ public enum Fault {
     CDN_FLAPS,
     CDN_SLOW,
     ORIGIN_DOWN,
-    /** One vantage reports the opposite of the true state. */
+    /** One agent reports the opposite of the true state. */
     VANTAGE_LIES,
     VANTAGE_BLIND,
-    /** A vantage's network fails: all its probes fail, including its control group. */
+    /** An agent's network fails: all its probes fail, including its control group. */
     VANTAGE_CUT_OFF,
     VANTAGE_DEAD,
     /** Its reports are delayed. */
@@ -21,7 +21,7 @@ public enum Fault {
     VANTAGE_RESTARTS,
     ALL_VANTAGES_DEAD,
     ALL_VANTAGES_CUT_OFF,
-    /** A controller does not receive the reports of some vantages. */
+    /** A controller does not receive the reports of some agents. */
     PARTITION_FROM_VANTAGES,
     PARTITION_FROM_ELECTION,
     PARTITION_FROM_DNS,

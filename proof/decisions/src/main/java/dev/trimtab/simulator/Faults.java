@@ -109,14 +109,14 @@ final class Faults {
             case VANTAGE_LIES ->
                 behavior(
                         random.pick(normalVantages()),
-                        SimulatedVantage.Behavior.LYING,
+                        SimulatedAgent.Behavior.LYING,
                         random.chance(0.5) ? Optional.of(random.pick(edges)) : Optional.empty());
             case VANTAGE_BLIND ->
-                behavior(random.pick(normalVantages()), SimulatedVantage.Behavior.BLIND, Optional.empty());
+                behavior(random.pick(normalVantages()), SimulatedAgent.Behavior.BLIND, Optional.empty());
             case VANTAGE_CUT_OFF ->
-                behavior(random.pick(normalVantages()), SimulatedVantage.Behavior.CUT_OFF, Optional.empty());
+                behavior(random.pick(normalVantages()), SimulatedAgent.Behavior.CUT_OFF, Optional.empty());
             case VANTAGE_DEAD ->
-                behavior(random.pick(normalVantages()), SimulatedVantage.Behavior.DEAD, Optional.empty());
+                behavior(random.pick(normalVantages()), SimulatedAgent.Behavior.DEAD, Optional.empty());
             case VANTAGE_SLOW -> {
                 world.slowWire(
                         random.pick(world.vantages()).place().id().value(),
@@ -127,8 +127,8 @@ final class Faults {
                 random.pick(world.vantages()).restart(world.now());
                 yield () -> {};
             }
-            case ALL_VANTAGES_DEAD -> all(SimulatedVantage.Behavior.DEAD);
-            case ALL_VANTAGES_CUT_OFF -> all(SimulatedVantage.Behavior.CUT_OFF);
+            case ALL_VANTAGES_DEAD -> all(SimulatedAgent.Behavior.DEAD);
+            case ALL_VANTAGES_CUT_OFF -> all(SimulatedAgent.Behavior.CUT_OFF);
             case PARTITION_FROM_VANTAGES -> partition(random.pick(world.controllers()));
             case PARTITION_FROM_ELECTION -> {
                 SimulatedController controller = leaderOrAny();
@@ -233,31 +233,31 @@ final class Faults {
         return () -> world.groundTruth().recover(failure, world.now());
     }
 
-    /** Vantages without a fault. A second dishonest vantage is not permitted. */
-    private List<SimulatedVantage> normalVantages() {
-        List<SimulatedVantage> normal = world.vantages().stream()
-                .filter(vantage -> vantage.behavior() == SimulatedVantage.Behavior.HONEST)
+    /** Agents without a fault. A second dishonest agent is not permitted. */
+    private List<SimulatedAgent> normalVantages() {
+        List<SimulatedAgent> normal = world.vantages().stream()
+                .filter(vantage -> vantage.behavior() == SimulatedAgent.Behavior.HONEST)
                 .toList();
         return normal.isEmpty() ? world.vantages() : normal;
     }
 
-    private Runnable behavior(SimulatedVantage vantage, SimulatedVantage.Behavior behavior, Optional<CdnId> about) {
-        if (vantage.behavior() != SimulatedVantage.Behavior.HONEST) {
+    private Runnable behavior(SimulatedAgent vantage, SimulatedAgent.Behavior behavior, Optional<CdnId> about) {
+        if (vantage.behavior() != SimulatedAgent.Behavior.HONEST) {
             return () -> {};
         }
         vantage.become(behavior, about);
         note(vantage.place().id() + " is " + behavior);
-        return () -> vantage.become(SimulatedVantage.Behavior.HONEST, Optional.empty());
+        return () -> vantage.become(SimulatedAgent.Behavior.HONEST, Optional.empty());
     }
 
-    private Runnable all(SimulatedVantage.Behavior behavior) {
+    private Runnable all(SimulatedAgent.Behavior behavior) {
         List<Runnable> undo = new ArrayList<>();
         normalVantages().forEach(vantage -> undo.add(behavior(vantage, behavior, Optional.empty())));
         return () -> undo.forEach(Runnable::run);
     }
 
     private Runnable partition(SimulatedController controller) {
-        for (SimulatedVantage vantage : world.vantages()) {
+        for (SimulatedAgent vantage : world.vantages()) {
             if (random.chance(0.6)) {
                 controller.cutFrom(vantage.place().id());
             }

@@ -30,7 +30,7 @@ final class SeededWorld extends SimWorld {
     private final EventLog log = new EventLog();
     private final List<ProviderConditions> providerConditions = new ArrayList<>();
     private final List<SimulatedController> controllers = new ArrayList<>();
-    private final List<SimulatedVantage> vantages = new ArrayList<>();
+    private final List<SimulatedAgent> vantages = new ArrayList<>();
     private final GroundTruth groundTruth;
     private final Invariants invariants;
     private Spec configured;
@@ -56,7 +56,7 @@ final class SeededWorld extends SimWorld {
                     id, this, setting.sharedStore() ? store() : new SimStore(), SeededRandom.of(seed, id)));
         }
         for (VantageSpec place : setting.spec().vantages().values()) {
-            vantages.add(new SimulatedVantage(
+            vantages.add(new SimulatedAgent(
                     place,
                     setting.spec(),
                     groundTruth,
@@ -74,7 +74,7 @@ final class SeededWorld extends SimWorld {
         });
         Duration interval = setting.www().detect().interval();
         for (int i = 0; i < vantages.size(); i++) {
-            SimulatedVantage vantage = vantages.get(i);
+            SimulatedAgent vantage = vantages.get(i);
             SeededRandom wire = SeededRandom.of(seed, "wire " + vantage.place().id());
             // Spread over the interval, like the agents of a target.
             Duration phase = interval.multipliedBy(i).dividedBy(vantages.size());
@@ -91,7 +91,7 @@ final class SeededWorld extends SimWorld {
         }
     }
 
-    private void report(SimulatedVantage vantage, SeededRandom wire) {
+    private void report(SimulatedAgent vantage, SeededRandom wire) {
         Duration extra = vantage.place().id().value().equals(slowVantage) ? wireExtra : Duration.ZERO;
         vantage.probe(now()).ifPresent(report -> {
             for (SimulatedController controller : controllers) {
@@ -111,7 +111,7 @@ final class SeededWorld extends SimWorld {
         zone.put(set);
     }
 
-    /** Delays the reports of one vantage. */
+    /** Delays the reports of one agent. */
     void slowWire(String vantage, Duration extra) {
         slowVantage = vantage;
         wireExtra = extra;
@@ -150,7 +150,7 @@ final class SeededWorld extends SimWorld {
         return controllers;
     }
 
-    List<SimulatedVantage> vantages() {
+    List<SimulatedAgent> vantages() {
         return vantages;
     }
 

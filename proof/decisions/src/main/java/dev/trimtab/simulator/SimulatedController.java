@@ -149,7 +149,7 @@ final class SimulatedController {
         }
     }
 
-    /** When the newest report of a vantage arrived, in true time. */
+    /** When the newest report of an agent arrived, in true time. */
     Instant receivedAt(VantageId vantage) {
         return receivedAt.getOrDefault(vantage, Instant.EPOCH);
     }

@@ -156,7 +156,7 @@ record SimulatedInstallation(
         for (int i = 0; i < vantages; i++) {
             VantageId id = new VantageId("v" + i);
             RegionId region = regional ? regions.get(1 + i % 2) : RegionId.DEFAULT;
-            // Two vantages in one network count once.
+            // Two agents in one network count once.
             int network = i == 2 && neighbours ? 0 : i;
             spec.vantages.put(id, new VantageSpec(id, region, new Network(64_500L + network), Optional.empty()));
         }

@@ -211,7 +211,7 @@ class InvariantsTest {
         firstDecision();
         assertThat(broken()).isEmpty();
         world.invariants().restarted(controller);
-        world.vantages().forEach(vantage -> vantage.become(SimulatedVantage.Behavior.DEAD, Optional.empty()));
+        world.vantages().forEach(vantage -> vantage.become(SimulatedAgent.Behavior.DEAD, Optional.empty()));
         DecisionRules fresh = new DecisionRules(world, world.invariants()::broken);
         RoundView old = controller.view().orElseThrow();
         controller.crash();
@@ -226,8 +226,8 @@ class InvariantsTest {
     @Test
     void a_failover_from_a_healthy_target_is_found() {
         run(Duration.ofMinutes(5));
-        // More vantages than a quorum wrongly report the failure of a CDN.
-        world.vantages().forEach(vantage -> vantage.become(SimulatedVantage.Behavior.ERRING, Optional.of(A)));
+        // More agents than a quorum wrongly report the failure of a CDN.
+        world.vantages().forEach(vantage -> vantage.become(SimulatedAgent.Behavior.ERRING, Optional.of(A)));
         run(Duration.ofMinutes(5));
 
         assertThat(broken().get(0)).contains("left targets that were healthy all the time: edge-a");

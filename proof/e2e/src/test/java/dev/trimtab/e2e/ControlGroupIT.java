@@ -53,12 +53,12 @@ class ControlGroupIT {
         Generation plan = plan();
 
         disconnect(0, SERVERS);
-        fleet.await("the first vantage to be ignored", () -> ignoredVantages().equals(List.of("v0")));
+        fleet.await("the first vantage to be ignored", () -> ignoredAgents().equals(List.of("v0")));
         assertThat(plan()).as("one of three vantages is disconnected").isEqualTo(plan);
         reconnect(0);
-        fleet.await("it to count again", () -> ignoredVantages().isEmpty());
+        fleet.await("it to count again", () -> ignoredAgents().isEmpty());
 
-        // All vantages lose the control group and edge-a. By their probes alone, a quorum would consider edge-a
+        // All agents lose the control group and edge-a. By their probes alone, a quorum would consider edge-a
         // unhealthy.
         AGENTS.forEach(agent -> disconnect(agent, REFERENCES));
         long disconnected = System.nanoTime();
@@ -66,17 +66,17 @@ class ControlGroupIT {
                 "earlier results of the control group to expire",
                 () -> System.nanoTime() - disconnected > CONTROL_RESULT_NANOS);
         AGENTS.forEach(agent -> disconnect(agent, List.of("edge-a.example.net")));
-        fleet.await("all vantages to be ignored", () -> ignoredVantages().size() == AGENTS.size());
+        fleet.await("all vantages to be ignored", () -> ignoredAgents().size() == AGENTS.size());
         fleet.await("an alert", () -> fleet.get(0, "/v1/events?limit=500").contains("\"all_targets_red_is_us\""));
         assertThat(plan()).as("DNS does not change").isEqualTo(plan);
         assertThat(fleet.serves(0, SmallFleet.EDGE_A, SmallFleet.EDGE_B)).isTrue();
 
         AGENTS.forEach(this::reconnect);
-        fleet.await("all to count again", () -> ignoredVantages().isEmpty());
+        fleet.await("all to count again", () -> ignoredAgents().isEmpty());
         fleet.await("a quorum to consider both edges healthy", () -> healthyEdges() == 2);
         assertThat(plan()).isEqualTo(plan);
 
-        // The same failure, seen by vantages that reach the control group.
+        // The same failure, seen by agents that reach the control group.
         AGENTS.forEach(agent -> disconnect(agent, List.of("edge-a.example.net")));
         fleet.await("users to leave edge-a", () -> fleet.serves(0, SmallFleet.EDGE_B));
     }
@@ -103,8 +103,7 @@ class ControlGroupIT {
             fleet.startAgent(agent, "-Djdk.net.hosts.file=" + hostsFile(agent, ports));
         }
         fleet.await("both edges to be served", () -> fleet.serves(0, SmallFleet.EDGE_A, SmallFleet.EDGE_B));
-        fleet.await(
-                "all to count", () -> healthyEdges() == 2 && ignoredVantages().isEmpty());
+        fleet.await("all to count", () -> healthyEdges() == 2 && ignoredAgents().isEmpty());
     }
 
     /** Starts relays to all servers for one agent, and writes a hosts file that points to them. */
@@ -139,7 +138,7 @@ class ControlGroupIT {
         return DnsPoller.generation(fleet.dns(0), SmallFleet.NAME).orElseThrow();
     }
 
-    private List<String> ignoredVantages() {
+    private List<String> ignoredAgents() {
         List<String> ignored = new ArrayList<>();
         for (JsonNode vantage : fleet.json(0, "/v1/overview").path("vantages")) {
             if (vantage.path("muted").path("why").asText().equals("control-group")) {
@@ -149,7 +148,7 @@ class ControlGroupIT {
         return ignored;
     }
 
-    /** The number of edges that all three vantages together consider healthy. */
+    /** The number of edges that all three agents together consider healthy. */
     private long healthyEdges() {
         long healthy = 0;
         for (JsonNode region :

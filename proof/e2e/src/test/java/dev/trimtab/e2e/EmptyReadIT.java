@@ -101,7 +101,7 @@ class EmptyReadIT {
         int writes = proxy.writes();
         assertThat(fleet.pin(0, NAME, "edge-a")).isPresent();
         fleet.await("the first write", () -> proxy.writes() > writes);
-        // Count reports instead of time: a vantage sends one every second, also on a slow machine.
+        // Count reports instead of time: an agent sends one every second, also on a slow machine.
         long reports = fleet.vantages().get(0).acceptedReports();
         fleet.await("30 more reports", () -> fleet.vantages().get(0).acceptedReports() > reports + 30);
 

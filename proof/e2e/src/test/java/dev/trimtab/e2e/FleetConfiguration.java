@@ -52,7 +52,7 @@ final class FleetConfiguration {
         }
     }
 
-    /** Sets the URLs that a vantage must reach for its failures to count. */
+    /** Sets the URLs that an agent must reach for its failures to count. */
     void controlGroup(List<String> urls) {
         controlGroup = urls;
     }
@@ -62,13 +62,13 @@ final class FleetConfiguration {
         drills = entries;
     }
 
-    /** Puts the first two vantages into one network, and sets how many vantages of a network probe each name. */
+    /** Puts the first two agents into one network, and sets how many agents of a network probe each name. */
     void shareChecks(int vantagesPerName) {
         shareNetwork();
         replicas = vantagesPerName;
     }
 
-    /** Puts the first two vantages into one network. */
+    /** Puts the first two agents into one network. */
     void shareNetwork() {
         vantagesPerNetwork = 2;
     }

@@ -64,7 +64,7 @@ class ForeignWriterIT {
         fleet.vantages().forEach(vantage -> vantage.seesFailing("edge-a"));
         long reports = fleet.vantages().get(0).acceptedReports();
         fleet.await("users to move to the working edge", () -> serves(SmallFleet.EDGE_B));
-        // A vantage reports every second, also on a machine that is slow.
+        // An agent reports every second, also on a machine that is slow.
         assertThat(fleet.vantages().get(0).acceptedReports() - reports)
                 .as("seconds until failover")
                 .isLessThan(25);

@@ -64,7 +64,7 @@ class LateWriteIT {
             assertThat(fleet.pin(1, NAME, "edge-b")).isPresent();
             fleet.await("the second controller to write", () -> serves(pdns, SmallFleet.EDGE_B));
             Generation newer = plan(pdns);
-            // Count reports instead of time: a vantage sends one every second, also on a slow machine. The lease and
+            // Count reports instead of time: an agent sends one every second, also on a slow machine. The lease and
             // the
             // write's timeout expire meanwhile.
             long written = reports(fleet);

@@ -36,7 +36,7 @@ import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionTimeoutException;
 
 /**
- * Controller processes with the embedded DNS server, and vantages whose results a test sets. The steered names are
+ * Controller processes with the embedded DNS server, and agents whose results a test sets. The steered names are
  * {@code n0.here.example.} and so on, with CDNs {@code edge-a} and {@code edge-b}.
  */
 final class SmallFleet implements AutoCloseable {
@@ -53,7 +53,7 @@ final class SmallFleet implements AutoCloseable {
     private final List<Integer> cluster = new ArrayList<>();
     private final KeyPair link;
     private final Map<Integer, JavaProcess> controllers = new HashMap<>();
-    private final List<ScriptedVantage> vantages = new ArrayList<>();
+    private final List<ScriptedAgent> vantages = new ArrayList<>();
     private final HttpClient http = HttpClient.newHttpClient();
     private final Map<String, String> extraVariables = new HashMap<>();
     private final Map<Integer, JavaProcess> agents = new HashMap<>();
@@ -207,10 +207,10 @@ final class SmallFleet implements AutoCloseable {
         agents.clear();
     }
 
-    /** Starts vantages that report all targets as healthy. */
+    /** Starts agents that report all targets as healthy. */
     void watch() {
         for (int i = 0; i < keys.size(); i++) {
-            vantages.add(new ScriptedVantage("v" + i, members(), clusterName(), keys.get(i), link.getPublic()));
+            vantages.add(new ScriptedAgent("v" + i, members(), clusterName(), keys.get(i), link.getPublic()));
         }
     }
 
@@ -237,7 +237,7 @@ final class SmallFleet implements AutoCloseable {
         return controllers.get(number);
     }
 
-    List<ScriptedVantage> vantages() {
+    List<ScriptedAgent> vantages() {
         return vantages;
     }
 
@@ -399,9 +399,9 @@ final class SmallFleet implements AutoCloseable {
                 .until(condition);
     }
 
-    /** Stops the vantages that {@link #watch} started. */
+    /** Stops the agents that {@link #watch} started. */
     void stopVantages() {
-        vantages.forEach(ScriptedVantage::close);
+        vantages.forEach(ScriptedAgent::close);
         vantages.clear();
     }
 
@@ -422,7 +422,7 @@ final class SmallFleet implements AutoCloseable {
 
     @Override
     public void close() {
-        vantages.forEach(ScriptedVantage::close);
+        vantages.forEach(ScriptedAgent::close);
         agents.values().forEach(JavaProcess::close);
         controllers.values().forEach(JavaProcess::close);
         http.shutdownNow();

@@ -23,7 +23,7 @@ final class Hindsight {
     /** A partial failure that justifies a move is visible in the probes of half an hour. */
     private static final double FINE_MAX = 0.01;
 
-    /** A vantage considers a target failing if at least this ratio of its last probes had a problem. */
+    /** An agent considers a target failing if at least this ratio of its last probes had a problem. */
     private static final double FAILING_MIN = 0.5;
 
     private static final int INTERVALS = 2;
@@ -67,7 +67,7 @@ final class Hindsight {
     }
 
     /**
-     * Whether the target fails for at least half of the vantages with recent probes, as in an outage that has just
+     * Whether the target fails for at least half of the agents with recent probes, as in an outage that has just
      * begun.
      */
     private static boolean failsNow(

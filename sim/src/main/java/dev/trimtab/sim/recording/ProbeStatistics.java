@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** Counts probes and failed probes of the last half hour by vantage and target. */
+/** Counts probes and failed probes of the last half hour by agent and target. */
 final class ProbeStatistics {
     static final Duration KEPT = Duration.ofMinutes(30);
 
@@ -90,7 +90,7 @@ final class ProbeStatistics {
         }
     }
 
-    /** Counts the probes of these vantages at a target within the time before {@code now}. */
+    /** Counts the probes of these agents at a target within the time before {@code now}. */
     ProbeCounts within(TargetId target, Collection<VantageId> vantages, Duration time, Instant now, Found found) {
         int probes = 0;
         int bad = 0;

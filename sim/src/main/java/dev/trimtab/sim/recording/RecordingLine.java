@@ -6,7 +6,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
-import dev.trimtab.core.health.VantageMute;
+import dev.trimtab.core.health.AgentMute;
 import dev.trimtab.core.name.Network;
 import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.name.Shares;
@@ -97,7 +97,7 @@ public sealed interface RecordingLine {
             implements RecordingLine, RecordingEntry {}
 
     /**
-     * Why a vantage is ignored. A reader needs only the reason.
+     * Why an agent is ignored. A reader needs only the reason.
      *
      * @param why a text, because a later version may have more constants
      */
@@ -105,7 +105,7 @@ public sealed interface RecordingLine {
             @JsonProperty("why") Optional<String> why,
             @JsonProperty("since") Optional<Instant> since,
             @JsonProperty("reason") String reason) {
-        public static Mute of(VantageMute mute) {
+        public static Mute of(AgentMute mute) {
             return new Mute(Optional.of(JsonOutput.word(mute.why())), Optional.of(mute.since()), mute.reason());
         }
     }

@@ -32,7 +32,7 @@ import java.util.TreeMap;
 /** Replays a recording with one configuration: the real control loop with in-memory zones that accept every write. */
 final class ReplayedConfiguration {
     /**
-     * Until all vantages have reported once, alerts about missing reports and quorums are caused by the start of the
+     * Until all agents have reported once, alerts about missing reports and quorums are caused by the start of the
      * recording and are ignored.
      */
     private static final Duration START_UP = Duration.ofSeconds(10);

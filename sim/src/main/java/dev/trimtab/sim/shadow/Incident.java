@@ -62,7 +62,7 @@ final class Incident implements Scenario {
     private Step step;
 
     /** @throws IllegalArgumentException when the library has no such incident */
-    Incident(Drill.Tabletop drill, Spec spec, NameSpec name, ShadowVantages vantages) {
+    Incident(Drill.Tabletop drill, Spec spec, NameSpec name, ShadowAgents vantages) {
         this.drill = drill;
         this.name = name;
         this.script = script(drill.incident());

@@ -53,7 +53,7 @@ final class IncidentCast {
     private final Map<VantageSpec, Agents.Agent> agents = new HashMap<>();
     private final Map<CheckId, String> probes = new HashMap<>();
 
-    IncidentCast(Script script, List<Agents.Agent> all, Spec spec, NameSpec name, Drill drill, ShadowVantages live) {
+    IncidentCast(Script script, List<Agents.Agent> all, Spec spec, NameSpec name, Drill drill, ShadowAgents live) {
         this.script = script;
         this.name = name;
         List<CdnId> others = Stream.concat(

@@ -44,7 +44,7 @@ interface Scenario {
             return false;
         }
 
-        /** Whether the vantage cannot reach its control group. */
+        /** Whether the agent cannot reach its control group. */
         default boolean blinds(VantageSpec vantage) {
             return false;
         }

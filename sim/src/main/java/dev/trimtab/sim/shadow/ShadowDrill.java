@@ -104,7 +104,7 @@ public final class ShadowDrill {
     private final NameSpec name;
     private final Spec alone;
     private final SimWorld world;
-    private final ShadowVantages agents;
+    private final ShadowAgents agents;
     private final SimController controller;
     private final Instant start;
     private final List<TimedEvent> events = new ArrayList<>();
@@ -130,7 +130,7 @@ public final class ShadowDrill {
                         "shadow",
                         new TreeMap<>(Map.of(name.name(), name)),
                         round.spec().safetyRules());
-        this.agents = new ShadowVantages(alone, drill, name.detect().interval(), reports);
+        this.agents = new ShadowAgents(alone, drill, name.detect().interval(), reports);
         this.published = publication;
         this.world = new SimWorld(name.providers(), id -> can.getOrDefault(id, SimProvider.GLOBAL), start);
         world.signals(round::signals);
@@ -143,7 +143,7 @@ public final class ShadowDrill {
      * Runs a shadow or tabletop drill. Takes some seconds on one core.
      *
      * @param can capabilities of each provider
-     * @param reports the newest report of each vantage
+     * @param reports the newest report of each agent
      * @param interventions current interventions of operators, which the simulation respects
      * @param inTime asked before each round; the simulation ends without a result when it is false
      * @return empty if the name is not published yet or has no probe results

@@ -9,7 +9,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The newest report of each vantage, as every controller receives it. Older and repeated reports are dropped and
+ * The newest report of each agent, as every controller receives it. Older and repeated reports are dropped and
  * counted.
  */
 public final class SimFeed implements ObservationFeed {

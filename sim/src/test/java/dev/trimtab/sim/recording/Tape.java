@@ -42,7 +42,7 @@ public final class Tape {
     public static final List<String> VANTAGES = List.of("ams", "fra", "iad");
     static final List<String> CDNS = List.of("east", "west");
 
-    /** Whether a vantage's probe of a CDN fails in a given second. */
+    /** Whether an agent's probe of a CDN fails in a given second. */
     interface Faults {
         boolean fails(String vantage, String cdn, int second);
     }

@@ -182,7 +182,7 @@ public final class LoadInstallation implements AutoCloseable {
         keepFolder = true;
     }
 
-    /** Starts a process that sends reports for several vantages. */
+    /** Starts a process that sends reports for several agents. */
     Process reporters(int from, int count, boolean byGateway, int failuresPerMillion) throws IOException {
         return start(
                 "reporters-" + from,
@@ -243,7 +243,7 @@ public final class LoadInstallation implements AutoCloseable {
         return (System.nanoTime() - startedNanos) / 1_000_000;
     }
 
-    /** The number of vantages with fresh reports. */
+    /** The number of agents with fresh reports. */
     public int fresh() {
         return get("/v1/overview").split("\"fresh\":true", -1).length - 1;
     }

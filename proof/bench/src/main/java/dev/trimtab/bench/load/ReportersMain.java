@@ -5,9 +5,9 @@ import dev.trimtab.agent.link.GatewayLink;
 import dev.trimtab.core.name.VantageId;
 import dev.trimtab.http.Proxies;
 import dev.trimtab.link.TlsFiles;
+import dev.trimtab.link.message.AgentLink;
 import dev.trimtab.link.message.Assignment;
 import dev.trimtab.link.message.KeyPem;
-import dev.trimtab.link.message.VantageLink;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -50,7 +50,7 @@ public final class ReportersMain {
             VantageId id = new VantageId("v" + i);
             Path identity = folder.resolve("pki/vantage/" + id);
             PrivateKey key = KeyPem.readPrivate(Files.readString(identity.resolve("signing.key")));
-            VantageLink link = byGateway
+            AgentLink link = byGateway
                     ? GatewayLink.connect(new GatewayLink.Settings(
                             id,
                             List.of(InetSocketAddress.createUnresolved("localhost", port)),

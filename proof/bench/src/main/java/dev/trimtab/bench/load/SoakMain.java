@@ -29,7 +29,7 @@ public final class SoakMain {
             List<String> logs = List.of("reporters-0", "reporters-15");
             installation.reporters(0, VANTAGES / 2, true, FAILURES_PER_MILLION);
             installation.reporters(VANTAGES / 2, VANTAGES / 2, false, FAILURES_PER_MILLION);
-            installation.until("reports of all vantages", 1_000, () -> installation.fresh() == VANTAGES);
+            installation.until("reports of all agents", 1_000, () -> installation.fresh() == VANTAGES);
             Thread.sleep(WARM_UP_MINUTES * MINUTE_MILLIS);
             measure(installation, controller.pid(), logs, minutes);
         }
@@ -89,7 +89,7 @@ public final class SoakMain {
                 last.threads());
     }
 
-    /** The numbers of accepted and lost reports of all vantages. */
+    /** The numbers of accepted and lost reports of all agents. */
     private static long[] reports(LoadInstallation installation, List<String> logs) throws IOException {
         long[] sum = new long[2];
         for (String log : logs) {

@@ -1,7 +1,7 @@
 package dev.trimtab.bench.probe;
 
+import dev.trimtab.agent.probe.AgentProber;
 import dev.trimtab.agent.probe.AllowedRanges;
-import dev.trimtab.agent.probe.VantageProber;
 import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.HostName;
 import dev.trimtab.core.name.ProbeId;
@@ -45,7 +45,7 @@ public final class ProbeLoopMain {
     /** More new connections would overflow the kernel's connection table. */
     private static final int FRESH_PER_SECOND_MAX = 1_500;
 
-    private final VantageProber prober = new VantageProber(AllowedRanges.of("127.0.0.0/8"), InstantSource.system());
+    private final AgentProber prober = new AgentProber(AllowedRanges.of("127.0.0.0/8"), InstantSource.system());
     private final Semaphore free = new Semaphore(CONCURRENT);
 
     private ProbeLoopMain() {}

@@ -124,7 +124,7 @@ public final class ShiftMain {
         for (int i = 0; i < VANTAGES; i++) {
             installation.agent(i, true);
         }
-        installation.until("reports of all vantages", 200, () -> installation.fresh() == VANTAGES);
+        installation.until("reports of all agents", 200, () -> installation.fresh() == VANTAGES);
         // Wait until the processes have started completely.
         TimeUnit.MILLISECONDS.sleep(START_UP_MILLIS);
         countFrom = System.nanoTime() + WARM_UP_NANOS;

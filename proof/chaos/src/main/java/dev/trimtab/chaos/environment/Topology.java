@@ -35,7 +35,7 @@ public record Topology(int controllers, int gatewayAgents) {
     static final int PROXY_API = 8082;
     static final int DELAY_PROXY_API = 8083;
 
-    /** Vantages, each in its own network. */
+    /** Agents, each in its own network. */
     private static final List<String> VANTAGES = List.of("fra", "ams", "iad", "sin", "gru", "syd");
 
     /** CDNs and the origin, with their ports at host {@link #EDGES}. */

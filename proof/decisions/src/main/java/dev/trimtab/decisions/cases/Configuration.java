@@ -55,7 +55,7 @@ public record Configuration(
         return providers.stream().anyMatch(Provider::holdsOneAnswer);
     }
 
-    /** The name of a vantage; {@code number} counts from 0. */
+    /** The name of an agent; {@code number} counts from 0. */
     public static String vantage(String region, int number) {
         return region + "-" + number;
     }

@@ -13,7 +13,7 @@ import java.util.stream.IntStream;
  * @param failback {@code auto}, {@code manual} or {@code window}
  * @param windowFrom for {@code window}: the minute of the case in which it opens
  * @param windowTo the minute in which it closes
- * @param networks vantages in each region, each in a network of its own
+ * @param networks agents in each region, each in a network of its own
  * @param probes how many pages are probed
  * @param scheduled whether the product's scheduler starts the probes; otherwise all run at the same second
  * @param timeouts whether scheduled probes that fail get no answer instead of an error

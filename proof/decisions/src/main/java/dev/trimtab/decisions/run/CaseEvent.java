@@ -64,7 +64,7 @@ public sealed interface CaseEvent {
             double ratio,
             List<String> regions,
             @Nullable String only) implements CaseEvent {
-        /** The requests of the first vantage of a region. */
+        /** The requests of the first agent of a region. */
         public static final String ONE_NETWORK = "network";
 
         public static final String ALL = "";
@@ -78,10 +78,10 @@ public sealed interface CaseEvent {
     /** From now on, a CDN takes this many times as long to answer as usual. */
     record Slow(long t, String target, double times, List<String> regions) implements CaseEvent {}
 
-    /** These vantages send no reports, or send them again. */
+    /** These agents send no reports, or send them again. */
     record Silence(long t, List<String> vantages, boolean on) implements CaseEvent {}
 
-    /** The first vantage of each region cannot probe a CDN, or can again. */
+    /** The first agent of each region cannot probe a CDN, or can again. */
     record Blind(long t, String target, boolean on) implements CaseEvent {}
 
     /** The load signal reports this many times the usual demand. */

@@ -60,7 +60,7 @@ final class ScheduledAgents {
         return now;
     }
 
-    /** Gives every vantage its checks. */
+    /** Gives every agent its checks. */
     void assign(Spec spec) {
         Assignments assignments = new Assignments(spec);
         Set<VantageId> all = spec.vantages().keySet();
@@ -70,7 +70,7 @@ final class ScheduledAgents {
         }
     }
 
-    /** From now on, exactly these vantages are cut off. They keep probing, but neither send nor receive. */
+    /** From now on, exactly these agents are cut off. They keep probing, but neither send nor receive. */
     void silence(Set<VantageId> vantages) {
         silent = Set.copyOf(vantages);
     }

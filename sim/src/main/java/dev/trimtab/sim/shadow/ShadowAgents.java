@@ -20,11 +20,11 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Simulates the vantages, starting with their last reports. A probe that meets no fault repeats its last real result.
- * The probes are spread over the interval. A first failure is confirmed at once, and the other vantages probe a second
+ * Simulates the agents, starting with their last reports. A probe that meets no fault repeats its last real result.
+ * The probes are spread over the interval. A first failure is confirmed at once, and the other agents probe a second
  * later.
  */
-final class ShadowVantages {
+final class ShadowAgents {
     /** For a check whose last duration is unknown. */
     private static final PhaseDurations QUICK = new PhaseDurations(0, 0, 0, 0, 1_000);
 
@@ -40,7 +40,7 @@ final class ShadowVantages {
     private record Vantage(
             VantageSpec spec, SimAgent agent, Report.Control control, SortedMap<CheckId, CheckTally> real) {}
 
-    ShadowVantages(Spec spec, Drill drill, Duration interval, Collection<Report> reports) {
+    ShadowAgents(Spec spec, Drill drill, Duration interval, Collection<Report> reports) {
         this.drill = drill;
         this.intervalSeconds = Math.max(1, interval.toSeconds());
         for (Report report : reports) {
@@ -64,7 +64,7 @@ final class ShadowVantages {
         return vantages.stream().map(Vantage::spec).toList();
     }
 
-    /** The checks of all vantages; each as often as it is probed in one interval. */
+    /** The checks of all agents; each as often as it is probed in one interval. */
     List<CheckId> checks() {
         return vantages.stream()
                 .flatMap(vantage -> vantage.real().keySet().stream())

@@ -20,68 +20,65 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Finds vantages that are at fault themselves: they do not reach their control group, or all targets fail from them
- * while other vantages get answers to the same requests. Compared are the other networks, and the neighbours: vantages
+ * Finds agents that are at fault themselves: they do not reach their control group, or all targets fail from them
+ * while other agents get answers to the same requests. Compared are the other networks, and the neighbours: agents
  * of the same network and region.
  *
- * <p>The first vantage that sees a real outage must not be muted. So only probes that ended after it saw the failure
+ * <p>The first agent that sees a real outage must not be muted. So only probes that ended after it saw the failure
  * count against it.
  *
  * <p>The others must get answers from at least two CDNs. A neighbour alone is proof only if three or more targets work
  * from there.
  */
-final class FaultyVantages {
-    /** At least this many networks must be compared; the vantage's own network counts through its neighbours. */
+final class FaultyAgents {
+    /** At least this many networks must be compared; the agent's own network counts through its neighbours. */
     private static final int NETWORKS_MIN = 2;
 
     /** Neighbours alone are sufficient when this many targets all pass from them. */
     private static final int TARGETS_MIN_FOR_NEIGHBOURS = 3;
 
-    /** A vantage is not muted because of a single CDN: that CDN may serve some of its users badly. */
+    /** An agent is not muted because of a single CDN: that CDN may serve some of its users badly. */
     private static final int CDNS_MIN = 2;
 
-    /** Against a few failures here, so many of the newest probes must have passed at another vantage. */
+    /** Against a few failures here, so many of the newest probes must have passed at another agent. */
     private static final int CLEAN_PROBES = 30;
 
     private final Spec spec;
-    private final Collection<VantageState> all;
+    private final Collection<AgentState> all;
     private final Instant now;
 
-    private FaultyVantages(Spec spec, Collection<VantageState> all, Instant now) {
+    private FaultyAgents(Spec spec, Collection<AgentState> all, Instant now) {
         this.spec = spec;
         this.all = all;
         this.now = now;
     }
 
-    /** Returns the vantages with updated mutes. A vantage that recovered starts again from UNKNOWN. */
-    static SortedMap<VantageId, VantageState> withMutes(
-            Spec spec, SortedMap<VantageId, VantageState> all, Instant now) {
-        FaultyVantages faulty = new FaultyVantages(spec, all.values(), now);
-        TreeMap<VantageId, VantageState> next = new TreeMap<>(all);
-        next.replaceAll((id, vantageState) -> {
-            Optional<VantageMute> mute = faulty.mute(vantageState);
+    /** Returns the agents with updated mutes. An agent that recovered starts again from UNKNOWN. */
+    static SortedMap<VantageId, AgentState> withMutes(Spec spec, SortedMap<VantageId, AgentState> all, Instant now) {
+        FaultyAgents faulty = new FaultyAgents(spec, all.values(), now);
+        TreeMap<VantageId, AgentState> next = new TreeMap<>(all);
+        next.replaceAll((id, agentState) -> {
+            Optional<AgentMute> mute = faulty.mute(agentState);
             boolean unchanged =
-                    mute.map(VantageMute::why).equals(vantageState.mute().map(VantageMute::why));
-            return unchanged
-                    ? vantageState
-                    : mute.map(vantageState::muted).orElseGet(() -> vantageState.readmitted(now));
+                    mute.map(AgentMute::why).equals(agentState.mute().map(AgentMute::why));
+            return unchanged ? agentState : mute.map(agentState::muted).orElseGet(() -> agentState.readmitted(now));
         });
         return next;
     }
 
-    private Optional<VantageMute> mute(VantageState vantageState) {
-        Report.Control control = vantageState.report().control();
-        boolean wasLost = vantageState
+    private Optional<AgentMute> mute(AgentState agentState) {
+        Report.Control control = agentState.report().control();
+        boolean wasLost = agentState
                 .mute()
-                .filter(mute -> mute.why() == VantageMute.Why.CONTROL_GROUP)
+                .filter(mute -> mute.why() == AgentMute.Why.CONTROL_GROUP)
                 .isPresent();
         // If the control group was removed from the configuration, the vantage can never report it as reachable
         // again.
         boolean controlGroupReachable = control == Report.Control.SEEN
                 || (control == Report.Control.UNKNOWN && spec.controlGroup().isEmpty());
         if (control == Report.Control.LOST || (wasLost && !controlGroupReachable)) {
-            return Optional.of(new VantageMute(
-                    VantageMute.Why.CONTROL_GROUP,
+            return Optional.of(new AgentMute(
+                    AgentMute.Why.CONTROL_GROUP,
                     now,
                     "it does not reach its control group: check its network and resolver"));
         }
@@ -89,24 +86,24 @@ final class FaultyVantages {
             // Readmit it first, which resets its states. Only then may its results be compared with others.
             return Optional.empty();
         }
-        boolean wasMuted = vantageState.mute().isPresent();
-        boolean allFail = vantageState.allTargetsAtLeast(VantageState.DEGRADED);
-        if (!allFail && !(wasMuted && vantageState.mostTargetsFail())) {
+        boolean wasMuted = agentState.mute().isPresent();
+        boolean allFail = agentState.allTargetsAtLeast(AgentState.DEGRADED);
+        if (!allFail && !(wasMuted && agentState.mostTargetsFail())) {
             return Optional.empty();
         }
-        return contradicted(vantageState).map(reason -> new VantageMute(VantageMute.Why.DISAGREES, now, reason));
+        return contradicted(agentState).map(reason -> new AgentMute(AgentMute.Why.DISAGREES, now, reason));
     }
 
-    /** Why the other vantages contradict this one; empty when it stays trusted. */
-    private Optional<String> contradicted(VantageState vantageState) {
-        VantageSpec own = vantageState.vantage();
-        int[] failing = vantageState.failing();
+    /** Why the other agents contradict this one; empty when it stays trusted. */
+    private Optional<String> contradicted(AgentState agentState) {
+        VantageSpec own = agentState.vantage();
+        int[] failing = agentState.failing();
         Map<Network, Boolean> inRegion = new HashMap<>();
         Map<Network, Boolean> anywhere = new HashMap<>();
         boolean neighboursPassAll = true;
-        for (VantageState other : all) {
+        for (AgentState other : all) {
             VantageSpec peer = other.vantage();
-            if (other == vantageState || other.mute().isPresent()) {
+            if (other == agentState || other.mute().isPresent()) {
                 continue;
             }
             boolean neighbour = peer.network().equals(own.network());
@@ -114,9 +111,9 @@ final class FaultyVantages {
             if (neighbour && !sameRegion) {
                 continue;
             }
-            Comparison compared = compare(vantageState, failing, other);
+            Comparison compared = compare(agentState, failing, other);
             if (compared.known() > 0) {
-                boolean contradicts = vantageState.mute().isPresent() ? compared.differs() : compared.contradicts();
+                boolean contradicts = agentState.mute().isPresent() ? compared.differs() : compared.contradicts();
                 anywhere.merge(peer.network(), contradicts, Boolean::logicalAnd);
                 if (sameRegion) {
                     inRegion.merge(peer.network(), contradicts, Boolean::logicalAnd);
@@ -124,41 +121,41 @@ final class FaultyVantages {
                 neighboursPassAll &= neighbour && compared.allPass();
             }
         }
-        boolean regionDecides = inRegion.size() >= NETWORKS_MIN || otherNetworkInRegionAgrees(vantageState, inRegion);
+        boolean regionDecides = inRegion.size() >= NETWORKS_MIN || otherNetworkInRegionAgrees(agentState, inRegion);
         Map<Network, Boolean> byNetwork = regionDecides ? inRegion : anywhere;
         if (byNetwork.isEmpty()) {
-            // No vantage is left to compare with: a muted one stays muted until one of its targets passes.
-            return vantageState.mute().map(VantageMute::reason);
+            // No agent is left to compare with: a muted one stays muted until one of its targets passes.
+            return agentState.mute().map(AgentMute::reason);
         }
         Set<Network> against = new HashSet<>(byNetwork.keySet());
         against.removeIf(network -> !byNetwork.getOrDefault(network, false));
         boolean enough = byNetwork.size() >= NETWORKS_MIN
                 || (neighboursPassAll && failing.length >= TARGETS_MIN_FOR_NEIGHBOURS)
-                || vantageState.mute().isPresent();
+                || agentState.mute().isPresent();
         return enough && against.size() * 2 > byNetwork.size()
-                ? Optional.of(reason(vantageState, failing, against))
+                ? Optional.of(reason(agentState, failing, against))
                 : Optional.empty();
     }
 
     /**
-     * Whether some requests pass from this vantage, and the only other network of its region does not contradict it. A page may fail in
+     * Whether some requests pass from this agent, and the only other network of its region does not contradict it. A page may fail in
      * one region alone, so other regions prove nothing then.
      */
-    private static boolean otherNetworkInRegionAgrees(VantageState vantageState, Map<Network, Boolean> contradicts) {
+    private static boolean otherNetworkInRegionAgrees(AgentState agentState, Map<Network, Boolean> contradicts) {
         return contradicts.containsValue(false)
-                && !contradicts.containsKey(vantageState.vantage().network())
-                && vantageState.anyRequestPasses();
+                && !contradicts.containsKey(agentState.vantage().network())
+                && agentState.anyRequestPasses();
     }
 
     private static boolean inSameRegion(VantageSpec one, VantageSpec other) {
         return one.region().equals(other.region());
     }
 
-    private static String reason(VantageState vantageState, int[] failing, Set<Network> against) {
-        Network own = vantageState.vantage().network();
+    private static String reason(AgentState agentState, int[] failing, Set<Network> against) {
+        Network own = agentState.vantage().network();
         EnumSet<FailureClass> causes = EnumSet.noneOf(FailureClass.class);
         for (int position : failing) {
-            vantageState.checkState(position).health().cause().ifPresent(causes::add);
+            agentState.checkState(position).health().cause().ifPresent(causes::add);
         }
         int others = against.size() - (against.contains(own) ? 1 : 0);
         String otherNetworks = others == 0 ? "" : others + (others == 1 ? " other network" : " other networks");
@@ -177,7 +174,7 @@ final class FaultyVantages {
     }
 
     /**
-     * Results of another vantage for the targets that fail from this one.
+     * Results of another agent for the targets that fail from this one.
      *
      * @param known how many of the targets it has results for
      * @param passed how many pass there
@@ -189,7 +186,7 @@ final class FaultyVantages {
             return passed > 0 && cdns >= CDNS_MIN && (passed + further) * 2 >= known;
         }
 
-        /** Enough to keep a vantage muted. */
+        /** Enough to keep an agent muted. */
         boolean differs() {
             return passed + further > 0;
         }
@@ -200,31 +197,31 @@ final class FaultyVantages {
     }
 
     /** @param failing for each failing target, the position of its worst check */
-    private static Comparison compare(VantageState vantageState, int[] failing, VantageState other) {
+    private static Comparison compare(AgentState agentState, int[] failing, AgentState other) {
         int known = 0;
         int passed = 0;
         int further = 0;
         Set<CdnId> cdns = new HashSet<>();
-        boolean muted = vantageState.mute().isPresent();
+        boolean muted = agentState.mute().isPresent();
         for (int position : failing) {
             if (muted && passed + further > 0) {
                 break;
             }
-            CheckId check = vantageState.layout().check(position);
+            CheckId check = agentState.layout().check(position);
             Optional<CheckState> there = other.checkState(check);
-            if (there.isEmpty() || there.get().status() == VantageState.UNKNOWN) {
+            if (there.isEmpty() || there.get().status() == AgentState.UNKNOWN) {
                 continue;
             }
             known++;
-            CheckHealth health = vantageState.checkState(position).health();
+            CheckHealth health = agentState.checkState(position).health();
             if (mayPrecede(there.get(), health)) {
                 continue;
             }
             // A target that fails partly for everybody passes somewhere at any moment.
             boolean byChance = !muted
-                    && !vantageState.checkState(position).keepsFailing()
+                    && !agentState.checkState(position).keepsFailing()
                     && there.get().newest(CLEAN_PROBES).failed() > 0;
-            boolean passes = there.get().status() == VantageState.PASSING && !byChance;
+            boolean passes = there.get().status() == AgentState.PASSING && !byChance;
             boolean later =
                     !passes && further(health.cause(), there.get().health().cause());
             passed += passes ? 1 : 0;

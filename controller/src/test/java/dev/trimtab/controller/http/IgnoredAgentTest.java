@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.trimtab.core.health.VantageMute;
+import dev.trimtab.core.health.AgentMute;
 import dev.trimtab.core.status.RoundView;
 import java.io.IOException;
 import java.io.InputStream;
@@ -12,11 +12,11 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** A vantage whose reports are ignored is shown with the reason and does not count in a quorum. */
-class IgnoredVantageTest {
+/** An agent whose reports are ignored is shown with the reason and does not count in a quorum. */
+class IgnoredAgentTest {
     private static final ObjectMapper JSON = new ObjectMapper();
-    private static final VantageMute MUTE = new VantageMute(
-            VantageMute.Why.DISAGREES,
+    private static final AgentMute MUTE = new AgentMute(
+            AgentMute.Why.DISAGREES,
             Rounds.NOW.minusSeconds(90),
             "all 2 targets look bad from it, and 2 other networks see at least half of them well");
 

@@ -18,16 +18,16 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** The tests for every {@link VantageLink}: reports reach the controllers, and assignments and suspicions the vantages. */
-public abstract class VantageLinkContract {
+/** The tests for every {@link AgentLink}: reports reach the controllers, and assignments and suspicions the agents. */
+public abstract class AgentLinkContract {
     /** Enough for a busy machine. Only a failing test waits this long. */
     private static final long PATIENCE_SECONDS = 60;
 
     /** The link of a configured vantage. */
-    protected abstract VantageLink link();
+    protected abstract AgentLink link();
 
     /** The link of another configured vantage. */
-    protected abstract VantageLink otherLink();
+    protected abstract AgentLink otherLink();
 
     /** Waits until the controllers have stored this report. */
     protected abstract void awaitArrived(Report report);
@@ -115,7 +115,7 @@ public abstract class VantageLinkContract {
         assertThat(here.poll(PATIENCE_SECONDS, TimeUnit.SECONDS)).isEqualTo(theirs);
     }
 
-    private static Assignment assignment(VantageLink link) throws InterruptedException {
+    private static Assignment assignment(AgentLink link) throws InterruptedException {
         BlockingQueue<Assignment> assignments = new LinkedBlockingQueue<>();
         link.onAssignment(assignments::add);
         Assignment assignment = assignments.poll(PATIENCE_SECONDS, TimeUnit.SECONDS);

@@ -19,18 +19,18 @@ import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
 
 /**
- * All check states of one vantage, and whether the vantage is trusted. Immutable; the same object is returned while
+ * All check states of one agent, and whether the agent is trusted. Immutable; the same object is returned while
  * nothing changes.
  */
-final class VantageState {
+final class AgentState {
     /**
-     * Status of a target as seen from this vantage: that of its worst check on the users' path. The constants are
+     * Status of a target as seen from this agent: that of its worst check on the users' path. The constants are
      * ordered by severity.
      */
     static final byte UNKNOWN = 0;
 
     static final byte PASSING = 1;
-    /** Healthy, but one of the newest probes failed. Counts neither for nor against another vantage. */
+    /** Healthy, but one of the newest probes failed. Counts neither for nor against another agent. */
     static final byte UNCERTAIN = 2;
 
     static final byte DEGRADED = 3;
@@ -44,16 +44,16 @@ final class VantageState {
     private final byte[] statuses;
 
     private final ReportTime time;
-    private final Optional<VantageMute> mute;
+    private final Optional<AgentMute> mute;
 
-    private VantageState(
+    private AgentState(
             VantageSpec vantage,
             Report report,
             ReportLayout layout,
             CheckStates checkStates,
             byte[] statuses,
             ReportTime time,
-            Optional<VantageMute> mute) {
+            Optional<AgentMute> mute) {
         this.vantage = vantage;
         this.report = report;
         this.layout = layout;
@@ -63,13 +63,13 @@ final class VantageState {
         this.mute = mute;
     }
 
-    private static VantageState of(
+    private static AgentState of(
             VantageSpec vantage,
             Report report,
             ReportLayout layout,
             IntFunction<CheckState> states,
             ReportTime time,
-            Optional<VantageMute> mute) {
+            Optional<AgentMute> mute) {
         byte[] statuses = new byte[layout.targetCount()];
         CheckStates checkStates = CheckStates.of(layout, position -> {
             CheckState checkState = states.apply(position);
@@ -79,7 +79,7 @@ final class VantageState {
             }
             return checkState;
         });
-        return new VantageState(vantage, report, layout, checkStates, statuses, time, mute);
+        return new AgentState(vantage, report, layout, checkStates, statuses, time, mute);
     }
 
     /**
@@ -87,7 +87,7 @@ final class VantageState {
      *
      * @param arrivedAt when the report arrived, in milliseconds since 1970
      */
-    static VantageState first(VantageSpec vantage, ReportLayout layout, Report report, long arrivedAt, Instant now) {
+    static AgentState first(VantageSpec vantage, ReportLayout layout, Report report, long arrivedAt, Instant now) {
         CheckState start = CheckState.start(now);
         ReportTime time = ReportTime.first(arrivedAt);
         return of(
@@ -104,17 +104,17 @@ final class VantageState {
      *
      * @param changedNames receives the names for which more has changed than the number of passed probes
      */
-    VantageState next(Report newest, long arrivedAt, Set<SteeredName> changedNames, Instant now) {
+    AgentState next(Report newest, long arrivedAt, Set<SteeredName> changedNames, Instant now) {
         ReportTime nextTime = time.next(report.observations(), newest.observations(), position -> position, arrivedAt);
         CheckStates.Step step =
                 checkStates.next(report.observations(), newest.observations(), nextTime, changedNames, now);
-        VantageState next = new VantageState(vantage, newest, layout, step.after(), statuses(step), nextTime, mute);
+        AgentState next = new AgentState(vantage, newest, layout, step.after(), statuses(step), nextTime, mute);
         next.addProven(this, changedNames);
         return next;
     }
 
     /** The state after the list of checks or the configuration changed. Checks that remain keep their state. */
-    VantageState next(VantageSpec configured, ReportLayout other, Report newest, long arrivedAt, Instant now) {
+    AgentState next(VantageSpec configured, ReportLayout other, Report newest, long arrivedAt, Instant now) {
         int[] positions = other.positionsIn(layout);
         IntUnaryOperator before = position -> positions[position];
         ReportTime nextTime = time.next(report.observations(), newest.observations(), before, arrivedAt);
@@ -146,12 +146,12 @@ final class VantageState {
     }
 
     /** The state after time has passed without a new report. */
-    VantageState aged(Set<SteeredName> changedNames, Instant now) {
+    AgentState aged(Set<SteeredName> changedNames, Instant now) {
         if (!checkStates.ages(now)) {
             return this;
         }
         CheckStates.Step step = checkStates.next(report.observations(), report.observations(), time, changedNames, now);
-        return new VantageState(vantage, report, layout, step.after(), statuses(step), time, mute);
+        return new AgentState(vantage, report, layout, step.after(), statuses(step), time, mute);
     }
 
     /** Updates the status of the targets whose checks changed. */
@@ -175,7 +175,7 @@ final class VantageState {
     }
 
     /** Adds the names of which a target passed for the first time since another one began to fail. */
-    private void addProven(VantageState before, Set<SteeredName> changedNames) {
+    private void addProven(AgentState before, Set<SteeredName> changedNames) {
         for (int page = 0; page < PackedTable.tables(layout.size()); page++) {
             if (!report.observations().noneFails(page)) {
                 addProven(before, page << PackedTable.SHIFT, changedNames);
@@ -183,7 +183,7 @@ final class VantageState {
         }
     }
 
-    private void addProven(VantageState before, int first, Set<SteeredName> changedNames) {
+    private void addProven(AgentState before, int first, Set<SteeredName> changedNames) {
         for (int failing = first; failing < Math.min(first + PackedTable.ROWS, layout.size()); failing++) {
             if (report.observations().failedProbes(failing) > 0 && layout.target(failing) != ReportLayout.NO_TARGET) {
                 SteeredName name = layout.check(failing).target().name();
@@ -231,14 +231,14 @@ final class VantageState {
         return any;
     }
 
-    VantageState muted(VantageMute because) {
-        return new VantageState(vantage, report, layout, checkStates, statuses, time, Optional.of(because));
+    AgentState muted(AgentMute because) {
+        return new AgentState(vantage, report, layout, checkStates, statuses, time, Optional.of(because));
     }
 
     /**
-     * Trusts the vantage again. Its checks start from UNKNOWN, because probes that ran during the mute never count.
+     * Trusts the agent again. Its checks start from UNKNOWN, because probes that ran during the mute never count.
      */
-    VantageState readmitted(Instant now) {
+    AgentState readmitted(Instant now) {
         return of(
                 vantage,
                 report,
@@ -252,7 +252,7 @@ final class VantageState {
         return vantage;
     }
 
-    Optional<VantageMute> mute() {
+    Optional<AgentMute> mute() {
         return mute;
     }
 
@@ -268,7 +268,7 @@ final class VantageState {
         return checkStates.at(position);
     }
 
-    /** The state of a check; empty when this vantage does not run it. */
+    /** The state of a check; empty when this agent does not run it. */
     Optional<CheckState> checkState(CheckId check) {
         return Arrays.stream(layout.positions(check.target().name()))
                 .filter(position -> layout.check(position).equals(check))
@@ -276,7 +276,7 @@ final class VantageState {
                 .findFirst();
     }
 
-    /** Whether this vantage has results for two or more targets, and all of them have at least this severity. */
+    /** Whether this agent has results for two or more targets, and all of them have at least this severity. */
     boolean allTargetsAtLeast(byte atLeast) {
         int known = 0;
         for (byte status : statuses) {
@@ -325,7 +325,7 @@ final class VantageState {
     /**
      * Why this vantage has no results: the newest probe of each check could not run, for example without a CA bundle.
      */
-    Optional<VantageMute> cannotProbe() {
+    Optional<AgentMute> cannotProbe() {
         ReportLines lines = report.observations();
         int first = ReportLayout.NO_TARGET;
         for (int i = layout.size() - 1; i >= 0; i--) {
@@ -338,8 +338,8 @@ final class VantageState {
         }
         return first < 0
                 ? Optional.empty()
-                : Optional.of(new VantageMute(
-                        VantageMute.Why.CANNOT_LOOK,
+                : Optional.of(new AgentMute(
+                        AgentMute.Why.CANNOT_LOOK,
                         checkState(first).health().since(),
                         lines.tally(first).detail()));
     }

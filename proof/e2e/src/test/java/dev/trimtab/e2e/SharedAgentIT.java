@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
  * over its targets. The test prints how long that takes.
  */
 @Tag("steering")
-class SharedVantageIT {
+class SharedAgentIT {
     private static final int NAMES = 6;
     private static final int TARGETS = 2 * NAMES;
     private static final List<Integer> SHARING = List.of(0, 1);

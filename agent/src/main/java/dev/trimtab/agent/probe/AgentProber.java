@@ -8,11 +8,11 @@ import java.time.InstantSource;
 import java.util.concurrent.CompletableFuture;
 
 /** Runs probes of every kind. */
-public final class VantageProber implements Prober {
+public final class AgentProber implements Prober {
     private final HttpProber http;
     private final DnsProber dns;
 
-    public VantageProber(AllowedRanges allowed, InstantSource clock) {
+    public AgentProber(AllowedRanges allowed, InstantSource clock) {
         this.dns = new DnsProber(allowed, clock);
         this.http = new HttpProber(
                 allowed,

@@ -11,11 +11,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-final class VantageAddressesTest {
+final class AgentAddressesTest {
     private static final VantageId FRA = new VantageId("fra");
     private static final VantageId NYC = new VantageId("nyc");
 
-    private final VantageAddresses addresses = new VantageAddresses();
+    private final AgentAddresses addresses = new AgentAddresses();
 
     @ParameterizedTest
     @CsvSource({

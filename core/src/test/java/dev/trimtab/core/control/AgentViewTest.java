@@ -2,7 +2,7 @@ package dev.trimtab.core.control;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.trimtab.core.health.VantageMute;
+import dev.trimtab.core.health.AgentMute;
 import dev.trimtab.core.name.VantageId;
 import dev.trimtab.core.observe.Outcome;
 import dev.trimtab.core.port.ObservationFeed;
@@ -11,8 +11,8 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** A vantage whose reports do not count is shown with the reason. */
-class VantageViewTest {
+/** An agent whose reports do not count is shown with the reason. */
+class AgentViewTest {
     private static final VantageId AMS = new VantageId("ams");
 
     private final World world = new World();
@@ -22,7 +22,7 @@ class VantageViewTest {
         world.run(Duration.ofSeconds(10));
         List.of(World.A, World.B, World.ORIGIN).forEach(cdn -> world.seenOnlyBy.put("ams " + cdn, new Outcome.Blind()));
         world.run(Duration.ofSeconds(10));
-        assertThat(ams().muted().map(VantageMute::why)).contains(VantageMute.Why.CANNOT_LOOK);
+        assertThat(ams().muted().map(AgentMute::why)).contains(AgentMute.Why.CANNOT_LOOK);
         assertThat(ams().counts()).isFalse();
 
         world.seenOnlyBy.clear();
@@ -37,14 +37,14 @@ class VantageViewTest {
         world.run(Duration.ofSeconds(1));
 
         assertThat(ams().muted())
-                .contains(new VantageMute(
-                        VantageMute.Why.REPORTS_REFUSED,
+                .contains(new AgentMute(
+                        AgentMute.Why.REPORTS_REFUSED,
                         World.START,
                         "its reports are refused: its clock is 600 s ahead"));
         assertThat(ams().fresh()).isFalse();
     }
 
-    private RoundView.VantageView ams() {
+    private RoundView.AgentView ams() {
         return world.loop().view().orElseThrow().vantages().get(AMS);
     }
 }

@@ -27,8 +27,8 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** A vantage that sends real reports every second, with probe results that a test sets. */
-final class ScriptedVantage implements AutoCloseable {
+/** An agent that sends real reports every second, with probe results that a test sets. */
+final class ScriptedAgent implements AutoCloseable {
     private static final PhaseDurations TYPICAL = new PhaseDurations(100, 1_000, 2_000, 30_000, 40_000);
 
     private final VantageId id;
@@ -41,7 +41,7 @@ final class ScriptedVantage implements AutoCloseable {
     private volatile Assignment assignment;
     private long sequence;
 
-    ScriptedVantage(
+    ScriptedAgent(
             String name, List<InetSocketAddress> members, String clusterName, KeyPair key, PublicKey controllerKey) {
         id = new VantageId(name);
         link = DirectLink.connect(new DirectLink.Settings(id, members, clusterName, key.getPrivate(), controllerKey));

@@ -1,7 +1,7 @@
 package dev.trimtab.controller;
 
+import dev.trimtab.controller.cluster.AgentAddresses;
 import dev.trimtab.controller.cluster.ClusterFeed;
-import dev.trimtab.controller.cluster.VantageAddresses;
 import dev.trimtab.controller.http.ApiPorts;
 import dev.trimtab.core.health.SharedAddresses;
 import dev.trimtab.core.health.Verdict;
@@ -9,7 +9,7 @@ import dev.trimtab.core.name.VantageId;
 import dev.trimtab.core.spec.Spec;
 import dev.trimtab.core.spec.VantageSpec;
 import dev.trimtab.core.status.RoundView;
-import dev.trimtab.operations.status.VantageDisagreement;
+import dev.trimtab.operations.status.AgentDisagreement;
 import dev.trimtab.store.EnrolledKeys;
 import java.time.Duration;
 import java.time.Instant;
@@ -31,20 +31,20 @@ import org.slf4j.LoggerFactory;
  * Collects what is known about vantages apart from their reports. Passes the configuration to the control loop with the
  * networks that the vantages' addresses show, and to the receivers of reports with the keys that are not in the configuration.
  */
-final class KnownVantages implements AutoCloseable {
+final class KnownAgents implements AutoCloseable {
     /** Often enough, since verdicts last for minutes. Reading all votes of 10 000 names takes milliseconds. */
     private static final Duration COMPARED_EVERY = Duration.ofSeconds(10);
 
-    private static final Logger LOG = LoggerFactory.getLogger(KnownVantages.class);
+    private static final Logger LOG = LoggerFactory.getLogger(KnownAgents.class);
 
-    private final VantageAddresses addresses;
+    private final AgentAddresses addresses;
     private final EnrolledKeys enrolled;
     private final VantageKeyFolder folder;
     private final Consumer<Spec> receivers;
     private final Supplier<Optional<RoundView>> view;
     private final ScheduledExecutorService comparing = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().name("disagreement").factory());
-    private volatile VantageDisagreement disagreement = VantageDisagreement.NONE;
+    private volatile AgentDisagreement disagreement = AgentDisagreement.NONE;
     private Instant compared = Instant.MIN;
     // Guarded by this object's lock, and also passed on under it, so that an older configuration cannot overtake a
     // newer one.
@@ -53,9 +53,9 @@ final class KnownVantages implements AutoCloseable {
     private Consumer<Spec> reload = none -> {};
 
     /** @param receivers receives each new configuration, and the current one again when a vantage has a new key */
-    KnownVantages(
+    KnownAgents(
             Spec declared,
-            VantageAddresses addresses,
+            AgentAddresses addresses,
             EnrolledKeys enrolled,
             VantageKeyFolder folder,
             Consumer<Spec> receivers,
@@ -146,8 +146,8 @@ final class KnownVantages implements AutoCloseable {
         });
     }
 
-    ApiPorts.VantageInfo info(ClusterFeed feed) {
-        return new ApiPorts.VantageInfo(
+    ApiPorts.AgentInfo info(ClusterFeed feed) {
+        return new ApiPorts.AgentInfo(
                 feed::clockOffsets,
                 () -> disagreement.rates(),
                 addresses::all,

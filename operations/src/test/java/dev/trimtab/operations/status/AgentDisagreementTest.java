@@ -13,11 +13,11 @@ import java.time.Duration;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
-final class VantageDisagreementTest {
+final class AgentDisagreementTest {
     private static final Duration MINUTE = Duration.ofMinutes(1);
 
     private final Scene scene = new Scene(new SplittableRandom(1), MINUTE, Scene.networks(4), ProbeKind.APPLICATION);
-    private VantageDisagreement disagreement = VantageDisagreement.NONE;
+    private AgentDisagreement disagreement = AgentDisagreement.NONE;
 
     @Test
     void a_vantage_that_differs_from_the_quorum_is_shown_until_it_agrees_again() {

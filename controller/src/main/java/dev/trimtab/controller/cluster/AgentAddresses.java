@@ -16,10 +16,10 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Predicate;
 
 /**
- * The address from which each vantage connects, as seen by the gateways of all controllers. The last address stays
- * known while a vantage is disconnected, so that a short interruption does not change which vantages share a network.
+ * The address from which each agent connects, as seen by the gateways of all controllers. The last address stays
+ * known while an agent is disconnected, so that a short interruption does not change which agents share a network.
  */
-public final class VantageAddresses {
+public final class AgentAddresses {
     /**
      * Length of an IPv6 site prefix (RFC 6177) in bytes. Only the prefix is compared, because each machine of a site
      * has its own address.
@@ -32,15 +32,15 @@ public final class VantageAddresses {
     private final SortedMap<VantageId, String> known = new TreeMap<>();
     private final Map<VantageId, Integer> here = new HashMap<>();
 
-    public VantageAddresses() {
-        this(VantageAddresses::isPublicAddress);
+    public AgentAddresses() {
+        this(AgentAddresses::isPublicAddress);
     }
 
     /**
      * @param isPublic which addresses identify a network; the address of an own proxy does not, because many networks
      *     can be behind it
      */
-    VantageAddresses(Predicate<InetAddress> isPublic) {
+    AgentAddresses(Predicate<InetAddress> isPublic) {
         this.isPublic = isPublic;
     }
 
@@ -59,13 +59,13 @@ public final class VantageAddresses {
         return !ours;
     }
 
-    /** Adds a listener that is called when a vantage's address changes. It must not block. */
+    /** Adds a listener that is called when an agent's address changes. It must not block. */
     public void onChange(Runnable listener) {
         listeners.add(listener);
     }
 
     /**
-     * Called when a vantage has connected to this controller.
+     * Called when an agent has connected to this controller.
      *
      * @param literal the IP address from which it connects
      */
@@ -79,19 +79,19 @@ public final class VantageAddresses {
         notifyListeners(changed);
     }
 
-    /** Called when a connection of the vantage has ended. */
+    /** Called when a connection of the agent has ended. */
     public synchronized void disconnected(VantageId vantage) {
         here.computeIfPresent(vantage, (same, connections) -> connections == 1 ? null : connections - 1);
     }
 
-    /** The vantages that are connected to this controller. */
+    /** The agents that are connected to this controller. */
     synchronized SortedMap<VantageId, String> here() {
         TreeMap<VantageId, String> now = new TreeMap<>(known);
         now.keySet().retainAll(here.keySet());
         return now;
     }
 
-    /** Takes over the addresses of vantages that are connected to other controllers. */
+    /** Takes over the addresses of agents that are connected to other controllers. */
     void updateFromPeers(Map<VantageId, String> there) {
         boolean changed = false;
         synchronized (this) {
@@ -102,7 +102,7 @@ public final class VantageAddresses {
         notifyListeners(changed);
     }
 
-    /** The newest address of each vantage. */
+    /** The newest address of each agent. */
     public synchronized SortedMap<VantageId, String> all() {
         return Collections.unmodifiableSortedMap(new TreeMap<>(known));
     }

@@ -11,13 +11,13 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-class LiveVantagesTest {
+class LiveAgentsTest {
     private static final Instant T0 = Instant.parse("2026-01-01T00:00:00Z");
     private static final VantageId A = new VantageId("a");
     private static final VantageId B = new VantageId("b");
     private static final Duration SETTLING = Duration.ofSeconds(30);
 
-    private final LiveVantages vantages = new LiveVantages();
+    private final LiveAgents vantages = new LiveAgents();
     private final Map<VantageId, Instant> newest = new TreeMap<>();
 
     @Test
@@ -40,7 +40,7 @@ class LiveVantagesTest {
                 newest.put(B, now);
             }
             dead = !vantages.at(now, newest).contains(B);
-            assertThat(dead).isEqualTo(Duration.between(died, now).compareTo(LiveVantages.SILENT_MAX) > 0);
+            assertThat(dead).isEqualTo(Duration.between(died, now).compareTo(LiveAgents.SILENT_MAX) > 0);
         }
         assertThat(dead).isTrue();
 
@@ -69,8 +69,8 @@ class LiveVantagesTest {
         assertThat(vantages.at(T0.plusSeconds(60), newest)).containsExactly(A);
 
         assertThat(vantages.at(T0, newest)).containsExactly(A);
-        assertThat(vantages.at(T0.plus(LiveVantages.SILENT_MAX), newest)).containsExactly(A);
-        assertThat(vantages.at(T0.plus(LiveVantages.SILENT_MAX).plusMillis(1), newest))
+        assertThat(vantages.at(T0.plus(LiveAgents.SILENT_MAX), newest)).containsExactly(A);
+        assertThat(vantages.at(T0.plus(LiveAgents.SILENT_MAX).plusMillis(1), newest))
                 .isEmpty();
     }
 
@@ -90,15 +90,15 @@ class LiveVantagesTest {
         vantages.take(List.of(A, B), SETTLING, T0);
         newest.put(A, T0.plusSeconds(10));
         assertThat(vantages.at(T0.plusSeconds(10), newest)).containsExactly(A);
-        assertThat(LiveVantages.allSilent(T0.plusSeconds(11), newest)).isFalse();
+        assertThat(LiveAgents.allSilent(T0.plusSeconds(11), newest)).isFalse();
 
         Instant later = T0.plusSeconds(20);
-        assertThat(LiveVantages.allSilent(later, newest)).isTrue();
+        assertThat(LiveAgents.allSilent(later, newest)).isTrue();
         vantages.awaitReports(later);
 
-        assertThat(vantages.at(later.plus(LiveVantages.FIRST_REPORT_WITHIN), newest))
+        assertThat(vantages.at(later.plus(LiveAgents.FIRST_REPORT_WITHIN), newest))
                 .containsExactly(A);
-        assertThat(vantages.at(later.plus(LiveVantages.FIRST_REPORT_WITHIN).plusMillis(1), newest))
+        assertThat(vantages.at(later.plus(LiveAgents.FIRST_REPORT_WITHIN).plusMillis(1), newest))
                 .isEmpty();
     }
 

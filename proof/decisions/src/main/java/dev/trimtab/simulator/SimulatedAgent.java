@@ -23,7 +23,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** A {@link SimAgent} that probes every target once per interval, and may lie, be blind, stop or restart. */
-final class SimulatedVantage {
+final class SimulatedAgent {
     /** Old reports that can be replayed. */
     private static final int KEPT = 40;
 
@@ -59,7 +59,7 @@ final class SimulatedVantage {
         DEAD
     }
 
-    SimulatedVantage(VantageSpec place, Spec spec, GroundTruth groundTruth, SeededRandom random, Instant now) {
+    SimulatedAgent(VantageSpec place, Spec spec, GroundTruth groundTruth, SeededRandom random, Instant now) {
         this.place = place;
         this.groundTruth = groundTruth;
         this.random = random;

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
  * certificates are revoked. Without these certificates, an agent joins with a token.
  */
 @Tag("steering")
-class GatewayVantagesIT {
+class GatewayAgentsIT {
     private static final String NAME = "www.here.example.";
     private static final String TOKEN = "a-token-of-the-test";
     private static final List<String> VANTAGES = List.of("fra", "ams", "iad");
@@ -225,7 +225,7 @@ class GatewayVantagesIT {
         return get("/v1/names/" + NAME + "/health");
     }
 
-    /** The part of the overview about one vantage. */
+    /** The part of the overview about one agent. */
     private String overview(String vantage) {
         String all = get("/v1/overview");
         int from = all.indexOf("{\"vantage\":\"" + vantage + "\"");

@@ -15,8 +15,8 @@ import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
-/** When vantages are muted from quorums and readmitted, and which reports are ignored. */
-class VantageMuteTest {
+/** When agents are muted from quorums and readmitted, and which reports are ignored. */
+class AgentMuteTest {
     private static final Duration MINUTE = Duration.ofMinutes(1);
     private static final Fault DOWN = Fault.of(1, FailureClass.CONNECT);
     private static final Fault NO_RESOLVER = Fault.of(1, FailureClass.NXDOMAIN);
@@ -32,7 +32,7 @@ class VantageMuteTest {
         scene.faults = (vantage, cdn, kind) -> vantage == 1 && cdn.equals(A) ? DOWN : Fault.NONE;
         scene.run(Duration.ofMinutes(3));
 
-        assertThat(scene.snapshot.mute(vantage(1)).orElseThrow().why()).isEqualTo(VantageMute.Why.CONTROL_GROUP);
+        assertThat(scene.snapshot.mute(vantage(1)).orElseThrow().why()).isEqualTo(AgentMute.Why.CONTROL_GROUP);
         assertThat(scene.of(A).votes()).extracting(Vote::vantage).doesNotContain(vantage(1));
         assertThat(scene.of(A).evidence().last()).isEqualTo(new ProbeCounts(all * 3 / 4, 0));
         assertThat(scene.of(A).evidence().window().failed()).isZero();
@@ -83,7 +83,7 @@ class VantageMuteTest {
         scene.run(Duration.ofMinutes(10));
         scene.faults = (vantage, cdn, kind) -> vantage == 1 ? DOWN : Fault.NONE;
         scene.tick();
-        assertThat(scene.snapshot.mute(vantage(1)).orElseThrow().why()).isEqualTo(VantageMute.Why.DISAGREES);
+        assertThat(scene.snapshot.mute(vantage(1)).orElseThrow().why()).isEqualTo(AgentMute.Why.DISAGREES);
         assertThat(scene.snapshot.mute(vantage(1)).orElseThrow().reason())
                 .contains("all 3 targets", "3 other networks");
         assertThat(scene.states()).containsOnly(Verdict.State.HEALTHY);
@@ -101,7 +101,7 @@ class VantageMuteTest {
                 vantage == 2 ? NO_RESOLVER : cdn.equals(A) ? Fault.of(1, FailureClass.STATUS) : Fault.NONE;
         three.run(Duration.ofMinutes(10));
 
-        assertThat(three.snapshot.mute(vantage(2)).orElseThrow().why()).isEqualTo(VantageMute.Why.DISAGREES);
+        assertThat(three.snapshot.mute(vantage(2)).orElseThrow().why()).isEqualTo(AgentMute.Why.DISAGREES);
         assertThat(three.snapshot.mute(vantage(2)).orElseThrow().reason())
                 .contains(
                         "all 2 targets fail from it (nxdomain)", "1 other network and its neighbours", "its resolver");
@@ -268,7 +268,7 @@ class VantageMuteTest {
         scene.run(Duration.ofMinutes(10));
         Report before = scene.report(0);
         scene.faults = (vantage, cdn, kind) -> vantage == 0 && cdn.equals(B) ? DOWN : Fault.NONE;
-        // Vantage 0 probes in two intervals, four failed probes per check, and only the second report arrives.
+        // Agent 0 probes in two intervals, four failed probes per check, and only the second report arrives.
         HealthSnapshot old = scene.snapshot;
         NameHealth then = scene.health;
         scene.tick();
@@ -288,7 +288,7 @@ class VantageMuteTest {
         assertThat(scene.of(ORIGIN).reporting()).isEqualTo(3);
     }
 
-    /** Two edges. One network has one vantage, the other has two. */
+    /** Two edges. One network has one agent, the other has two. */
     private static Scene threeInTwoNetworks() {
         return new Scene(new SplittableRandom(1), MINUTE, List.of(0, 1, 1), ProbeKind.CACHED_OBJECT);
     }

@@ -11,15 +11,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Connects the gateway with the cluster. Messages of a vantage are checked and stored only under that vantage's name.
- * What the vantage receives comes directly from this controller and not from the cluster's maps, into which others can
+ * Connects the gateway with the cluster. Messages of an agent are checked and stored only under that agent's name.
+ * What the agent receives comes directly from this controller and not from the cluster's maps, into which others can
  * write.
  */
-public final class VantageInlet {
+public final class AgentInlet {
     /** Shorter than the 2 s for which the agent waits. */
     private static final long WRITE_TIMEOUT_MILLIS = 1500;
 
-    private static final Logger LOG = LoggerFactory.getLogger(VantageInlet.class);
+    private static final Logger LOG = LoggerFactory.getLogger(AgentInlet.class);
 
     /** The result of a report. */
     public sealed interface Result {
@@ -38,16 +38,16 @@ public final class VantageInlet {
     private final SuspicionRelay relay;
     private final EvidenceStore evidence;
     private final Refusals refusals;
-    private final VantageAddresses addresses;
+    private final AgentAddresses addresses;
 
-    public VantageInlet(
+    public AgentInlet(
             ClusterMember member,
             ClusterFeed feed,
             AssignmentPublisher assignments,
             SuspicionRelay relay,
             EvidenceStore evidence,
             Refusals refusals,
-            VantageAddresses addresses) {
+            AgentAddresses addresses) {
         this.member = member;
         this.feed = feed;
         this.assignments = assignments;
@@ -57,8 +57,8 @@ public final class VantageInlet {
         this.addresses = addresses;
     }
 
-    /** The addresses from which vantages connect. */
-    public VantageAddresses addresses() {
+    /** The addresses from which agents connect. */
+    public AgentAddresses addresses() {
         return addresses;
     }
 
@@ -98,7 +98,7 @@ public final class VantageInlet {
         refusals.refuse(known(vantage) ? vantage.value() : Refusals.UNKNOWN_VANTAGES, why, reason);
     }
 
-    /** Counts and reports the refusal of a connection that names no vantage. */
+    /** Counts and reports the refusal of a connection that names no agent. */
     public void refusedUnknown(Refusal why, String reason) {
         refusals.refuse(Refusals.UNKNOWN_VANTAGES, why, reason);
     }
@@ -106,13 +106,13 @@ public final class VantageInlet {
     /** Publishes a suspicion to the relays of all controllers, which check its signature. */
     public void publishSuspicion(VantageId from, byte[] sealed) {
         if (!SignedMessage.signer(sealed).equals(Optional.of(from.value()))) {
-            count(from, Refusal.OTHER_VANTAGE, "the suspicion is signed by another vantage");
+            count(from, Refusal.OTHER_VANTAGE, "the suspicion is signed by another agent");
             return;
         }
         try {
             member.suspicionsIn().publishAsync(sealed);
         } catch (HazelcastException | IllegalStateException notRelayed) {
-            // The other vantages notice the failure at their next regular probe.
+            // The other agents notice the failure at their next regular probe.
             LOG.debug("a suspicion was not published: {}", notRelayed.toString());
         }
     }
@@ -122,7 +122,7 @@ public final class VantageInlet {
         if (SignedMessage.signer(sealed).equals(Optional.of(from.value()))) {
             evidence.publish(sealed);
         } else {
-            count(from, Refusal.OTHER_VANTAGE, "the evidence is signed by another vantage");
+            count(from, Refusal.OTHER_VANTAGE, "the evidence is signed by another agent");
         }
     }
 
@@ -132,7 +132,7 @@ public final class VantageInlet {
     }
 
     /**
-     * The signed assignment of a vantage. It comes from this process, never from the cluster's map, which any client
+     * The signed assignment of an agent. It comes from this process, never from the cluster's map, which any client
      * can write.
      */
     public Optional<byte[]> assignment(VantageId vantage) {
@@ -144,7 +144,7 @@ public final class VantageInlet {
         assignments.onChange(listener);
     }
 
-    /** Adds a listener for suspicions, signed for the other vantages, with the vantage that sent them. */
+    /** Adds a listener for suspicions, signed for the other agents, with the agent that sent them. */
     public void onSuspicion(BiConsumer<VantageId, byte[]> listener) {
         relay.onRelayed(listener::accept);
     }

@@ -13,12 +13,12 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * How often each vantage's votes differ from the quorum. Shows vantages whose own network is poor, or that a CDN treats
+ * How often each agent's votes differ from the quorum. Shows agents whose own network is poor, or that a CDN treats
  * differently. A vote counts half after half an hour. For information only: no decision uses it. Immutable.
  */
-public final class VantageDisagreement {
+public final class AgentDisagreement {
     /** The state before the first vote. */
-    public static final VantageDisagreement NONE = new VantageDisagreement(Collections.emptySortedMap());
+    public static final AgentDisagreement NONE = new AgentDisagreement(Collections.emptySortedMap());
 
     private static final Duration HALVED_AFTER = Duration.ofMinutes(30);
 
@@ -33,7 +33,7 @@ public final class VantageDisagreement {
 
     private final SortedMap<VantageId, Votes> votes;
 
-    private VantageDisagreement(SortedMap<VantageId, Votes> votes) {
+    private AgentDisagreement(SortedMap<VantageId, Votes> votes) {
         this.votes = votes;
     }
 
@@ -42,7 +42,7 @@ public final class VantageDisagreement {
      *
      * @param since time since the last call; votes are weighted by it
      */
-    public VantageDisagreement next(Collection<Verdict> verdicts, Duration since) {
+    public AgentDisagreement next(Collection<Verdict> verdicts, Duration since) {
         Map<VantageId, Count> counts = new HashMap<>();
         votes.keySet().forEach(vantage -> counts.put(vantage, new Count()));
         for (Verdict verdict : verdicts) {
@@ -69,10 +69,10 @@ public final class VantageDisagreement {
                             before.all() * kept + count.all * weight,
                             before.against() * kept + count.against * weight));
         });
-        return new VantageDisagreement(Collections.unmodifiableSortedMap(next));
+        return new AgentDisagreement(Collections.unmodifiableSortedMap(next));
     }
 
-    /** Share of differing votes, 0 to 1, by vantage. Vantages without votes are left out. */
+    /** Share of differing votes, 0 to 1, by agent. Agents without votes are left out. */
     public SortedMap<VantageId, Double> rates() {
         TreeMap<VantageId, Double> rates = new TreeMap<>();
         votes.forEach((vantage, of) -> {

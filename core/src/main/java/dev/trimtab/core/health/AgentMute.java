@@ -3,8 +3,8 @@ package dev.trimtab.core.health;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import java.time.Instant;
 
-/** Why a vantage counts in no quorum at the moment. */
-public record VantageMute(
+/** Why an agent counts in no quorum at the moment. */
+public record AgentMute(
         @JsonProperty("why") Why why,
         @JsonProperty("since") Instant since,
         @JsonProperty("reason") String reason) {
@@ -12,7 +12,7 @@ public record VantageMute(
     public enum Why {
         /** It does not reach its control group. */
         CONTROL_GROUP("without control group"),
-        /** All targets fail from it, while other vantages get answers at the same time. */
+        /** All targets fail from it, while other agents get answers at the same time. */
         DISAGREES("contradicted by others"),
         /** It cannot start any probe, for example because it has no CA bundle or no address is allowed. */
         CANNOT_LOOK("unable to probe"),

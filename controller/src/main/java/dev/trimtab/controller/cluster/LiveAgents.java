@@ -10,11 +10,11 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Determines which vantages are live, by the age of their reports. A vantage without recent reports counts as failed at
- * once, because the only effect is that others probe a little more. A returning vantage counts as live only after some
+ * Determines which agents are live, by the age of their reports. An agent without recent reports counts as failed at
+ * once, because the only effect is that others probe a little more. A returning agent counts as live only after some
  * time, because the others must keep probing until its probes have results. Uses no clock of its own. Not thread-safe.
  */
-final class LiveVantages {
+final class LiveAgents {
     /** Reports arrive every second, so two are missing. With a shorter time, a late report would look like a dead agent. */
     static final Duration SILENT_MAX = Duration.ofMillis(1_900);
 
@@ -80,27 +80,27 @@ final class LiveVantages {
     }
 
     /**
-     * Gives the live vantages as much time for their next report as after a start. Call it when this controller may be the one
-     * that does not hear: otherwise every vantage would get the names of its whole team at once.
+     * Gives the live agents as much time for their next report as after a start. Call it when this controller may be the one
+     * that does not hear: otherwise every agent would get the names of its whole team at once.
      */
     void awaitReports(Instant now) {
         activities.values().forEach(activity -> activity.await(now));
     }
 
-    /** The same, but once between two reports of a vantage: a controller that stalls every few seconds must still replace it. */
+    /** The same, but once between two reports of an agent: a controller that stalls every few seconds must still replace it. */
     void awaitReportsOnce(Instant now) {
         activities.values().stream().filter(activity -> !activity.awaited).forEach(activity -> activity.await(now));
     }
 
-    /** Whether no vantage at all has reported lately. */
+    /** Whether no agent at all has reported lately. */
     static boolean allSilent(Instant now, Map<VantageId, Instant> newest) {
         return newest.values().stream().allMatch(at -> Duration.between(at, now).compareTo(SILENT_MAX) > 0);
     }
 
     /**
-     * The live vantages.
+     * The live agents.
      *
-     * @param newest the arrival time of each vantage's newest report
+     * @param newest the arrival time of each agent's newest report
      */
     Set<VantageId> at(Instant now, Map<VantageId, Instant> newest) {
         TreeSet<VantageId> live = new TreeSet<>();

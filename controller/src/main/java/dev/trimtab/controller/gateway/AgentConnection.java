@@ -1,8 +1,8 @@
 package dev.trimtab.controller.gateway;
 
+import dev.trimtab.controller.cluster.AgentInlet;
 import dev.trimtab.controller.cluster.MessageRateLimit;
 import dev.trimtab.controller.cluster.Refusal;
-import dev.trimtab.controller.cluster.VantageInlet;
 import dev.trimtab.link.message.LinkCodec;
 import dev.trimtab.link.message.LinkMessage;
 import dev.trimtab.link.message.SignedMessage;
@@ -17,8 +17,8 @@ import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A connection of a vantage. Methods run on its event loop unless they say otherwise. */
-final class VantageConnection {
+/** A connection of an agent. Methods run on its event loop unless they say otherwise. */
+final class AgentConnection {
     /** An agent sends one report a second, and at most ten when many checks change. */
     static final int REPORTS_PER_SECOND = 20;
 
@@ -51,11 +51,11 @@ final class VantageConnection {
     /** The code for a problem of the controllers, which agents know. */
     private static final String UNAVAILABLE = "UNAVAILABLE";
 
-    private static final Logger LOG = LoggerFactory.getLogger(VantageConnection.class);
+    private static final Logger LOG = LoggerFactory.getLogger(AgentConnection.class);
 
     private final VantageCertificate certificate;
     private final ServerWebSocket socket;
-    private final VantageInlet inlet;
+    private final AgentInlet inlet;
     private final LongSupplier nanos;
     private final AtomicLong waitingBytes = new AtomicLong();
     private final MessageRateLimit reports;
@@ -66,7 +66,7 @@ final class VantageConnection {
     private volatile boolean accepted;
     private long renewalNextNanos;
 
-    VantageConnection(VantageCertificate certificate, ServerWebSocket socket, VantageInlet inlet, LongSupplier nanos) {
+    AgentConnection(VantageCertificate certificate, ServerWebSocket socket, AgentInlet inlet, LongSupplier nanos) {
         this.certificate = certificate;
         this.socket = socket;
         this.inlet = inlet;
@@ -111,11 +111,11 @@ final class VantageConnection {
 
     private void report(LinkMessage.Envelope carried) {
         inlet.report(certificate.vantage(), carried.sealed()).thenAccept(result -> {
-            accepted = result instanceof VantageInlet.Result.Taken;
+            accepted = result instanceof AgentInlet.Result.Taken;
             switch (result) {
-                case VantageInlet.Result.Taken taken -> send(new LinkMessage.Acknowledged(carried.id()));
-                case VantageInlet.Result.Refused refused -> refuse(carried.id(), refused.why(), refused.reason());
-                case VantageInlet.Result.Unavailable unavailable ->
+                case AgentInlet.Result.Taken taken -> send(new LinkMessage.Acknowledged(carried.id()));
+                case AgentInlet.Result.Refused refused -> refuse(carried.id(), refused.why(), refused.reason());
+                case AgentInlet.Result.Unavailable unavailable ->
                     send(new LinkMessage.Refused(carried.id(), UNAVAILABLE, unavailable.sentence()));
             }
         });
@@ -173,7 +173,7 @@ final class VantageConnection {
         send(new LinkMessage.Envelope(0, sealed));
     }
 
-    /** Sends a message, or closes the connection if the vantage does not read. Thread-safe. */
+    /** Sends a message, or closes the connection if the agent does not read. Thread-safe. */
     private void send(LinkMessage message) {
         if (socket.isClosed()) {
             return;
@@ -191,7 +191,7 @@ final class VantageConnection {
     /** Closes the connection. Thread-safe; can be called several times. */
     void close(short code, String reason) {
         if (!socket.isClosed()) {
-            LOG.info("Closing the connection of vantage {}: {}", certificate.vantage(), reason);
+            LOG.info("Closing the connection of agent {}: {}", certificate.vantage(), reason);
             socket.close(code, reason.length() > REASON_BYTES_MAX ? reason.substring(0, REASON_BYTES_MAX) : reason);
         }
     }

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
  * One of three agents cannot resolve names. Failover still works, and status shows which vantage is ignored and why.
  */
 @Tag("steering")
-class IgnoredVantageIT {
+class IgnoredAgentIT {
     private static final int WITHOUT_RESOLVER = 1;
 
     @TempDir
