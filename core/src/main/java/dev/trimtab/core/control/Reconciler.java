@@ -110,7 +110,17 @@ public final class Reconciler {
         NameState state = WaitingPlan.reviewed(known.upTo(input.now()), input);
         Decider.Input asked = asked(state, input, withOpenOffer(state, input));
         Decider.Outcome outcome = decideAlone(state, asked);
-        return new Candidate(state, input, asked, outcome, originsToOpen(asked, outcome.situation()));
+        Situation situation = outcome.situation();
+        if (situation.gates().isEmpty() || situation.current().isEmpty()) {
+            return new Candidate(state, input, asked, outcome, Collections.emptySortedSet());
+        }
+        Decision open =
+                Decider.decide(asked.withoutWaits(situation.withOpenGates())).decision();
+        SortedSet<CdnId> needed = originsToOpen(open, situation);
+        Decider.Outcome explained = whyGateStaysClosed(open, situation, needed)
+                .map(outcome::alsoBecause)
+                .orElse(outcome);
+        return new Candidate(state, input, asked, explained, needed);
     }
 
     /** For a dry run; see {@link Decider#decideCommand}. */
@@ -200,12 +210,7 @@ public final class Reconciler {
     }
 
     /** Origins behind gates that have users, or would get some with the next write if their gates were open. */
-    private static SortedSet<CdnId> originsToOpen(Decider.Input asked, Situation situation) {
-        if (situation.gates().isEmpty() || situation.current().isEmpty()) {
-            return Collections.emptySortedSet();
-        }
-        Decision open =
-                Decider.decide(asked.withoutWaits(situation.withOpenGates())).decision();
+    private static SortedSet<CdnId> originsToOpen(Decision open, Situation situation) {
         boolean automated = automated(situation.name(), situation.interventions());
         boolean follows = open.writes()
                 || open.disposition() == Decision.Disposition.AWAIT_APPROVAL
@@ -213,11 +218,28 @@ public final class Reconciler {
         return situation.originsToOpen((follows ? open.wanted() : situation.current()).orElseThrow(), automated);
     }
 
+    /** Names a custom rule that holds the failover for which a gate would open. Its numbers are only assumed, so they are left out. */
+    private static Optional<String> whyGateStaysClosed(Decision open, Situation situation, SortedSet<CdnId> needed) {
+        return customRuleAgainst(open, situation.spec())
+                .filter(rule -> open.move() == Move.ESCAPE && rule.lasting().isZero())
+                .flatMap(rule -> situation.originsToOpen(open.wanted().orElseThrow(), false).stream()
+                        .filter(origin -> !needed.contains(origin))
+                        .findFirst()
+                        .map(origin -> "the gate of " + origin + " is not opened, because rule " + rule.id() + " ("
+                                + rule + ") would hold the failover"));
+    }
+
     /** Whether a custom rule holds a plan until its condition has lasted. That condition may need the open gate. */
     private static boolean heldForSomeTime(Decision decision, Spec spec) {
-        return spec.safetyRules().stream()
+        return customRuleAgainst(decision, spec)
                 .filter(rule -> !rule.lasting().isZero())
-                .anyMatch(rule -> decision.heldBy().map(RuleResult::rule).equals(Optional.of(rule.id())));
+                .isPresent();
+    }
+
+    private static Optional<SafetyRuleSpec> customRuleAgainst(Decision decision, Spec spec) {
+        return spec.safetyRules().stream()
+                .filter(rule -> decision.heldBy().map(RuleResult::rule).equals(Optional.of(rule.id())))
+                .findFirst();
     }
 
     /** Whether mode and freezes let automation write the name. */

@@ -114,6 +114,11 @@ public final class Decider {
         public Outcome(Decision decision, Optional<Planner.Proposal> moves, Situation situation) {
             this(decision, moves, situation, List.of());
         }
+
+        /** The same outcome with one more reason. */
+        public Outcome alsoBecause(String reason) {
+            return new Outcome(decision.alsoBecause(reason), moves, situation, tried);
+        }
     }
 
     public static Outcome decide(Input input) {

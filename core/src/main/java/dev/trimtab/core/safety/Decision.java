@@ -68,8 +68,12 @@ public record Decision(
                         rules.stream(), other.rules.stream().filter(RuleResult::holds))
                 .distinct()
                 .toList();
-        String both = because.contains(other.because) ? because : because + " | " + other.because;
-        return new Decision(current, wanted, move, heldBy, disposition, both, at, verdicts, all);
+        return alsoBecause(other.because).with(all);
+    }
+
+    Decision alsoBecause(String reason) {
+        String both = because.contains(reason) ? because : because + " | " + reason;
+        return new Decision(current, wanted, move, heldBy, disposition, both, at, verdicts, rules);
     }
 
     /** The same decision at another time, with other verdicts. */

@@ -64,6 +64,25 @@ class GateTest {
     }
 
     @Test
+    void a_rule_that_keeps_a_gate_closed_is_shown_as_the_reason() {
+        World world = new World().with(origin(GATED));
+        world.fail(ORIGIN, FailureClass.CONNECT);
+        world.run(Duration.ofSeconds(40));
+        world.configure(List.of(new SafetyRuleSpec(
+                "one-edge", Fact.EDGES_LIVE, Optional.empty(), SafetyRuleSpec.Bound.AT_LEAST, 1, Duration.ZERO)));
+        bothEdges(world);
+        world.run(Duration.ofMinutes(2));
+
+        assertThat(world.view().decision().because())
+                .containsOnlyOnce("the gate of origin is not opened, because rule one-edge (edges.live at least 1)");
+        assertThat(world.gate.asked()).doesNotContain(OriginGate.Request.OPEN);
+
+        world.configure(List.of());
+        world.run(Duration.ofSeconds(20));
+        assertThat(world.gate.isOpen()).isTrue();
+    }
+
+    @Test
     void a_gate_is_opened_although_a_rule_waits_for_a_healthy_target() {
         World world = new World().with(origin(GATED));
         world.fail(ORIGIN, FailureClass.CONNECT);
