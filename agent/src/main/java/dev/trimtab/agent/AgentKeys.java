@@ -13,7 +13,7 @@ import java.security.PrivateKey;
 import java.security.PublicKey;
 
 /**
- * Ed25519 keys in PEM files. A vantage signs its reports with its private key and verifies assignments with the
+ * Ed25519 keys in PEM files. An agent signs its reports with its private key and verifies assignments with the
  * controller's public key.
  */
 final class AgentKeys {

@@ -22,7 +22,7 @@ import java.util.regex.Pattern;
  * Settings of an agent process, read from its environment variables.
  *
  * @param way how the agent reaches the controllers
- * @param key private key that signs this vantage's reports
+ * @param key private key that signs this agent's reports
  * @param controllerKey public key that verifies assignments
  * @param resolvers resolvers queried for the answers that users get; if empty, those of this machine
  */

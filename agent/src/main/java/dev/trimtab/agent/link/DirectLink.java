@@ -47,7 +47,7 @@ public final class DirectLink implements AgentLink {
      * Addresses and keys of the link.
      *
      * @param members addresses of controllers; one reachable member is enough
-     * @param key the vantage's own Ed25519 key
+     * @param key the agent's own Ed25519 key
      * @param controllerKey key that verifies assignments and suspicions
      */
     public record Settings(

@@ -12,9 +12,9 @@ import java.security.PrivateKey;
 import java.time.InstantSource;
 
 /**
- * Signs the messages of a link of either kind with the vantage's key and the current time.
+ * Signs the messages of a link of either kind with the agent's key and the current time.
  *
- * @param key the vantage's own Ed25519 key
+ * @param key the agent's own Ed25519 key
  */
 record MessageSigner(VantageId vantage, PrivateKey key, InstantSource clock) {
     /** @param assignment the assignment that the report refers to */

@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  * <ul>
  * <li>A check is probed once per interval, at its {@link ProbePhase phase}, and twice per interval until its health is
  *     known.
- * <li>A failure is confirmed at once; so is a suspicion from another vantage.
+ * <li>A failure is confirmed at once; so is a suspicion from another agent.
  * <li>When a probe is {@link SmoothedDuration slower than usual}, its confirmation starts in parallel, so that a
  *     hanging target costs one timeout instead of two. Otherwise a check has only one running probe.
  * <li>A host gets no more probes per second than its budget, and a hanging CDN leaves {@link ProbeSlots slots} for the

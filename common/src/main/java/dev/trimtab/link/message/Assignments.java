@@ -23,11 +23,11 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Decides which vantage runs which checks of one configuration. By default every vantage probes every name. If a name sets
- * {@link DetectSpec#replicas}, only that many live vantages of each region and network probe it. They are chosen by rendezvous
- * hashing: when a vantage is lost, only its own names move to others.
+ * Decides which agent runs which checks of one configuration. By default every agent probes every name. If a name sets
+ * {@link DetectSpec#replicas}, only that many live agents of each region and network probe it. They are chosen by rendezvous
+ * hashing: when an agent is lost, only its own names move to others.
  *
- * <p>A network with more than {@link #TEAM_MAX} vantages has several teams. Each team has a fixed part of the names, and only its
+ * <p>A network with more than {@link #TEAM_MAX} agents has several teams. Each team has a fixed part of the names, and only its
  * own members replace each other: while a whole team is silent, its network has no vote on these names. If a team has fewer members
  * than a name has replicas, the whole network probes that name.
  *
@@ -55,7 +55,7 @@ public final class Assignments {
     /**
      * Everything that an assignment depends on besides the configuration.
      *
-     * @param teams of the vantage's network; empty if it probes everything
+     * @param teams of the agent's network; empty if it probes everything
      * @param others the other live members of its team
      */
     private record Division(
@@ -156,8 +156,8 @@ public final class Assignments {
     }
 
     /**
-     * The assignment of a vantage; the same object as long as it does not change. Its {@link Assignment#turn} depends on the
-     * configuration only, so the loss of one vantage does not shift the probes of others.
+     * The assignment of an agent; the same object as long as it does not change. Its {@link Assignment#turn} depends on the
+     * configuration only, so the loss of one agent does not shift the probes of others.
      *
      * @return empty when it would have more than {@link AssignmentCodec#CHECKS_MAX} checks
      */

@@ -39,7 +39,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Accepts connections of vantages over any network, with a WebSocket (RFC 6455) over mutual TLS 1.3. A connection
+ * Accepts connections of agents over any network, with a WebSocket (RFC 6455) over mutual TLS 1.3. A connection
  * belongs to the vantage that its certificate names. It is closed when the certificate expires or is revoked, or when
  * the vantage is no longer configured.
  *

@@ -323,7 +323,7 @@ final class AgentState {
     }
 
     /**
-     * Why this vantage has no results: the newest probe of each check could not run, for example without a CA bundle.
+     * Why this agent has no results: the newest probe of each check could not run, for example without a CA bundle.
      */
     Optional<AgentMute> cannotProbe() {
         ReportLines lines = report.observations();

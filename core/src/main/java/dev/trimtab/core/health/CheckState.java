@@ -9,13 +9,13 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * State of one check at one vantage: health, probes of the last half hour, and latency. A short-lived value; {@link
+ * State of one check at one agent: health, probes of the last half hour, and latency. A short-lived value; {@link
  * CheckStatePage} stores these fields between rounds.
  *
  * @param completed probes since the agent's epoch that had a result: passed, degraded or failed
  * @param failed how many of them failed
  * @param blind probes since the epoch that could not run
- * @param ignored completed probes that never count, because the vantage was muted at the time or before that
+ * @param ignored completed probes that never count, because the agent was muted at the time or before that
  * @param lastProbeAt end of the newest probe, in milliseconds since 1970
  * @param memory results of the newest probes: the last one in the lowest bit, 1 = failed
  * @param remembered how many of these bits count

@@ -72,7 +72,7 @@ final class FaultyAgents {
                 .mute()
                 .filter(mute -> mute.why() == AgentMute.Why.CONTROL_GROUP)
                 .isPresent();
-        // If the control group was removed from the configuration, the vantage can never report it as reachable
+        // If the control group was removed from the configuration, the agent can never report it as reachable
         // again.
         boolean controlGroupReachable = control == Report.Control.SEEN
                 || (control == Report.Control.UNKNOWN && spec.controlGroup().isEmpty());

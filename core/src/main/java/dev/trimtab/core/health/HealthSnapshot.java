@@ -53,8 +53,8 @@ public final class HealthSnapshot {
     }
 
     /**
-     * The state after the newest reports. A report that is older than the last one of its vantage is ignored. The first
-     * report of a new agent process starts from UNKNOWN. The state of a vantage without reports becomes stale, and is
+     * The state after the newest reports. A report that is older than the last one of its agent is ignored. The first
+     * report of a new agent process starts from UNKNOWN. The state of an agent without reports becomes stale, and is
      * dropped when the configuration changes.
      */
     public HealthSnapshot next(Spec configured, SortedMap<VantageId, ReceivedReport> reports, Instant now) {

@@ -18,7 +18,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /**
- * Result of counting votes. Each network counts once, however many vantages it has.
+ * Result of counting votes. Each network counts once, however many agents it has.
  *
  * <ul>
  *   <li>Fewer than {@code quorum.reporting} networks with a result: UNKNOWN.

@@ -21,7 +21,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Position of each check in a report, with its configuration. Computed once and shared by all vantages that report on
+ * Position of each check in a report, with its configuration. Computed once and shared by all agents that report on
  * the same list of checks.
  */
 final class ReportLayout {

@@ -9,8 +9,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Merges the networks of vantages that connect from the same public address. Vantages behind one uplink would otherwise
- * form a quorum of their own when that uplink fails. All vantages of the merged networks are affected, because it is
+ * Merges the networks of agents that connect from the same public address. Agents behind one uplink would otherwise
+ * form a quorum of their own when that uplink fails. All agents of the merged networks are affected, because it is
  * unknown which of the configured AS numbers is wrong. Only a gateway sees these addresses, so agents that are clients
  * of the cluster are never merged.
  */
@@ -20,7 +20,7 @@ public final class SharedAddresses {
     /**
      * Returns the configuration with merged networks, or the same object when nothing has to be merged.
      *
-     * @param addresses public addresses from which vantages connect. A vantage without one keeps its configured network
+     * @param addresses public addresses from which agents connect. An agent without one keeps its configured network
      */
     public static Spec mergeNetworks(Spec declared, Map<VantageId, String> addresses) {
         SortedMap<Network, Network> mergedInto = new TreeMap<>();

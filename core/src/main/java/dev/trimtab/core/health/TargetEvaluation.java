@@ -30,8 +30,8 @@ import java.util.function.Supplier;
  * steps whether a target is down ({@code UNHEALTHY}):
  *
  * <ol>
- *   <li>It creates a {@code TargetEvaluation} for each target. Each vantage has one vote for each address family, that of
- *       its worst check on the users' path; vantages that are at fault themselves have no vote ({@link FaultyAgents}).
+ *   <li>It creates a {@code TargetEvaluation} for each target. Each agent has one vote for each address family, that of
+ *       its worst check on the users' path; agents that are at fault themselves have no vote ({@link FaultyAgents}).
  *       The target is down if a {@link Quorum} of networks votes {@code UNHEALTHY} and the same probe fails for a quorum,
  *       or if the target's host name does not resolve for a quorum.
  *   <li>If no target is usable, {@link BrokenRequests} may evaluate them again, without the requests that fail at all of them.

@@ -4,12 +4,12 @@ import dev.trimtab.core.name.VantageId;
 import java.util.List;
 
 /**
- * All results of one vantage.
+ * All results of one agent.
  *
  * @param epoch start of the agent process, in milliseconds since 1970; the newer process replaces the older one
  * @param sequence grows with each report of an epoch; older or equal ones are ignored
  * @param assignment digest of the assignment that the checks are from
- * @param resolver what the vantage's own resolver answers for the steered names
+ * @param resolver what the agent's own resolver answers for the steered names
  */
 public record Report(
         VantageId vantage,

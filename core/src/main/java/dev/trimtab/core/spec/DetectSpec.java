@@ -11,7 +11,7 @@ import java.time.Duration;
  * @param rise intervals in a row without a failed probe that make a check healthy; new checks use half intervals
  * @param window time over which failure ratios are computed
  * @param budget probes per second of one agent to one host at most, including confirmations
- * @param replicas how many live vantages of each region and network probe a target; {@link #ALL} = all of them
+ * @param replicas how many live agents of each region and network probe a target; {@link #ALL} = all of them
  */
 public record DetectSpec(
         Duration interval, Duration timeout, int fall, int rise, Duration window, int budget, int replicas) {

@@ -108,7 +108,7 @@ final class WhatIfRun {
         this.probedAt = start;
     }
 
-    /** The longest time after which shares may change without any news. */
+    /** The longest time after which shares may change without any news. A sorry page also waits for further probes. */
     private static Duration longestWait(Spec spec, NameSpec name) {
         List<Duration> waits =
                 new ArrayList<>(List.of(CACHES_WARM, name.detect().staleAfter()));
