@@ -261,7 +261,7 @@ final class Allocation {
             List<Users> sorted =
                     all.stream().map(users -> byMisses(users, origin)).toList();
             int staying = sorted.equals(best) ? 0 : unservedBp(best);
-            if (staying > 0 && unservedBp(sorted) <= Math.max(0, staying - GoalMoves.MORE_BP)) {
+            if (staying > 0 && unservedBp(sorted) <= Math.max(0, staying - Goals.MORE_BP)) {
                 best = sorted;
             }
         }
@@ -358,9 +358,8 @@ final class Allocation {
                 Allocation more = new Allocation(situation, exchange, use, shares);
                 more.moveWithout(uncounted, leaving);
                 List<Users> left = more.move(following);
-                boolean enough = left.isEmpty()
-                        ? !best.isEmpty()
-                        : sum(left) <= sum(best) - (room == this ? GoalMoves.MORE_BP : 1);
+                boolean enough =
+                        left.isEmpty() ? !best.isEmpty() : sum(left) <= sum(best) - (room == this ? Goals.MORE_BP : 1);
                 if (enough && exchange.fit(shares, more.shares, use).part() == 1) {
                     best = left;
                     room = more;

@@ -99,7 +99,7 @@ public final class NextMove {
         switch (remembered.state()) {
             case TargetState.Out out -> {
                 add(out.since(), Situation.MORE_AFTER);
-                add(out.since(), Departures.JUST_LEFT);
+                add(out.since(), ReturnConditions.JUST_LEFT);
             }
             case TargetState.Eased eased -> add(eased.steppedAt(), failback.stepEvery());
             case TargetState.Returning returning -> {

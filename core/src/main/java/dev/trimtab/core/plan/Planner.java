@@ -41,7 +41,7 @@ public final class Planner {
     private final Situation situation;
 
     private final CapacityLimits limits;
-    private final GoalMoves towardsGoal;
+    private final Goals goals;
     private final RemovedCdns removed;
     private final SortedMap<RegionId, List<String>> notes = new TreeMap<>();
 
@@ -49,7 +49,7 @@ public final class Planner {
         this.split = PinSplit.of(given);
         this.situation = split.map(PinSplit::situation).orElse(given);
         this.limits = situation.limits();
-        this.towardsGoal = new GoalMoves(situation, limits, this::note);
+        this.goals = new Goals(situation, limits);
         this.removed = new RemovedCdns(situation, limits, this::note);
     }
 
@@ -177,16 +177,14 @@ public final class Planner {
             if (situation.name().target(from).isEmpty()) {
                 return RemovedCdns.failover(situation, region);
             }
-            return new Departures(situation, region, Refused.NOTHING)
-                    .failovers().stream()
-                            .filter(departure -> departure.users().from().equals(Optional.of(from)))
-                            .findFirst()
-                            .map(departure -> new Failover(
-                                    departure.users().to().stream()
-                                            .flatMap(List::stream)
-                                            .toList(),
-                                    departure.stays()))
-                            .orElse(new Failover(List.of(), Optional.empty()));
+            return new Failovers(situation, region, Refused.NOTHING)
+                    .from(situation.target(region, from))
+                    .map(departure -> new Failover(
+                            departure.users().to().stream()
+                                    .flatMap(List::stream)
+                                    .toList(),
+                            departure.stays()))
+                    .orElse(new Failover(List.of(), Optional.empty()));
         }
     }
 
@@ -201,14 +199,14 @@ public final class Planner {
         }
         Optional<Proposal> proposed = switch (why) {
             case FIRST -> first(refused);
-            case FAILOVER -> leave(why, refused, Departures::failovers);
+            case FAILOVER, RELIEF -> leave(why, refused);
             case OPERATOR -> operators(refused);
-            case RELIEF -> leave(why, refused, Departures::reliefs);
+
             case REBALANCE ->
-                towardsGoal
-                        .rebalanced(refused)
+                new Rebalancing(situation, limits, goals, this::note)
+                        .propose(refused)
                         .or(() -> split.isPresent() ? split.get().end(refused, this::note) : intoDefault(refused));
-            case RETURN -> towardsGoal.returned(refused);
+            case RETURN -> new ReturnSteps(situation, limits, goals, this::note).propose(refused);
         };
         return split.isPresent() ? proposed.map(split.get()::fromPublishedShares) : proposed;
     }
@@ -298,16 +296,11 @@ public final class Planner {
 
     // ---- users who leave a target
 
-    private Optional<Proposal> leave(
-            Why why, Refused refused, Function<Departures, List<Departures.Departure>> departures) {
+    private Optional<Proposal> leave(Why why, Refused refused) {
         List<Allocation.Users> leaving = new ArrayList<>();
-        for (RegionId region : situation.regions()) {
-            if (!situation.pinned(region)) {
-                departures.apply(new Departures(situation, region, refused)).forEach(departure -> {
-                    departure.stays().ifPresent(text -> note(region, text));
-                    leaving.add(split.isPresent() ? split.get().joiningOthers(departure.users()) : departure.users());
-                });
-            }
+        for (Departures.Departure departure : Departures.of(why, situation, refused)) {
+            departure.stays().ifPresent(text -> note(departure.users().region(), text));
+            leaving.add(split.isPresent() ? split.get().joiningOthers(departure.users()) : departure.users());
         }
         if (leaving.isEmpty()) {
             return Optional.empty();
@@ -319,9 +312,9 @@ public final class Planner {
         // A drain moves users of other regions only where automation may.
         boolean automatic = situation.name().automation() == Automation.AUTO
                 && !situation.frozen(Intervention.Freeze.Scope.EVERYTHING);
-        Departures.Recovered recovered = why == Why.FAILOVER ? Departures.Recovered.ANY : Departures.Recovered.RESTED;
+        Overflow.Recovered recovered = why == Why.FAILOVER ? Overflow.Recovered.ANY : Overflow.Recovered.RESTED;
         Function<Target, List<List<CdnId>>> others =
-                full -> refused.refuses(full) ? List.of() : Departures.insteadOf(full, refused, recovered);
+                full -> refused.refuses(full) ? List.of() : Overflow.insteadOf(full, refused, recovered);
         List<Allocation.Users> left = overloaded(
                 why,
                 allocation,
@@ -334,7 +327,7 @@ public final class Planner {
         boolean asks = situation.name().automation() == Automation.RECOMMEND;
         if (!situation.oneAnswer()
                 && !left.isEmpty()
-                && base.moved(allocation.plan()) < (asks ? GoalMoves.MORE_BP : MOVE_MIN_BP)) {
+                && base.moved(allocation.plan()) < (asks ? Goals.MORE_BP : MOVE_MIN_BP)) {
             Optional<Proposal> warming = new CacheWarming(situation, room, base, left).propose(why, this::note);
             if (warming.isPresent()) {
                 noteRelief(why, leaving, warming.get().plan());
@@ -378,12 +371,12 @@ public final class Planner {
 
     /** The limits for partial moves. They get no room that a failover waits for. */
     private CapacityLimits forRelief(Plan base, List<Allocation.Users> leaving, Refused refused) {
-        CapacityLimits room = Departures.withStepsInHoldDown(situation, limits)
-                .reserving(towardsGoal.stuck(base).limits(), base);
+        CapacityLimits room = PartialMoves.withStepsInHoldDown(situation, limits)
+                .reserving(goals.stuck(base).limits(), base);
         List<Allocation.Users> moving =
                 leaving.stream().filter(users -> !users.to().isEmpty()).toList();
         // A rule may keep users of an ending CDN from their final shares.
-        return refused.equals(Refused.NOTHING) ? towardsGoal.cappedAtFinalShares(room, moving) : room;
+        return refused.equals(Refused.NOTHING) ? goals.cappedAtFinalShares(room, moving) : room;
     }
 
     /**
@@ -445,7 +438,7 @@ public final class Planner {
         boolean fits = limits.fit(CapacityLimits.basisPoints(base), CapacityLimits.basisPoints(whole), situation.use())
                         .part()
                 == 1;
-        return (fits ? whole : base).inWholeParts(plan, GoalMoves.MORE_BP);
+        return (fits ? whole : base).inWholeParts(plan, Goals.MORE_BP);
     }
 
     /** Where all users move or none, a working edge with too little capacity is better than a dead one. */
@@ -484,7 +477,7 @@ public final class Planner {
                 || (from.state() instanceof TargetState.Out && !newFault)
                 || from.state() instanceof TargetState.Drained;
         // A small part of a drain also waits after a step of a return, because each step may free a little room.
-        boolean pauses = (why == Why.OPERATOR && movedBp < GoalMoves.MORE_BP)
+        boolean pauses = (why == Why.OPERATOR && movedBp < Goals.MORE_BP)
                 ? situation.changedLately()
                 : situation.changedWithin(movedBp < LARGE_BP ? Situation.MORE_AFTER : LARGE_AFTER, why);
         return movedBp < MOVE_MIN_BP || (continues && pauses && allocation.roomMayGrow(from.region()));
@@ -493,7 +486,7 @@ public final class Planner {
     // ---- operators
 
     private Optional<Proposal> operators(Refused refused) {
-        Optional<Proposal> drained = leave(Why.OPERATOR, refused, Departures::drains);
+        Optional<Proposal> drained = leave(Why.OPERATOR, refused);
         Plan base = removed.emptied(refused);
         TreeMap<RegionId, Shares> shares =
                 new TreeMap<>(drained.map(Proposal::plan).orElse(base).shares());

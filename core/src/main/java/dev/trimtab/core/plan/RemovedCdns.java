@@ -4,7 +4,7 @@ import dev.trimtab.core.gate.OriginGate;
 import dev.trimtab.core.health.Verdict;
 import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.RegionId;
-import dev.trimtab.core.plan.Departures.Recovered;
+import dev.trimtab.core.plan.Overflow.Recovered;
 import dev.trimtab.core.plan.Planner.Proposal;
 import dev.trimtab.core.plan.Planner.Refused;
 import dev.trimtab.core.spec.SafetyRuleSpec;
@@ -56,7 +56,7 @@ record RemovedCdns(Situation situation, CapacityLimits limits, BiConsumer<Region
         Allocation withinRules = new Allocation(situation, limits.and(rules), current);
         withinRules.moveWithRoom(
                 usersIn(current, refused).stream().map(this::toWorkingTargets).toList(),
-                full -> Departures.insteadOf(full, refused, Recovered.ALLOWED));
+                full -> Overflow.insteadOf(full, refused, Recovered.ALLOWED));
         Allocation allocation = new Allocation(situation, limits, withinRules.plan());
         List<Allocation.Users> left = allocation.move(usersIn(withinRules.plan(), refused));
 
@@ -99,7 +99,7 @@ record RemovedCdns(Situation situation, CapacityLimits limits, BiConsumer<Region
         List<List<CdnId>> allowed = ranked(region, refused);
         List<List<CdnId>> to = allowed.isEmpty() ? ranked(region, Refused.NOTHING) : allowed;
         // Users who fit nowhere go to CDNs last seen failing: an overload would also hit the other regions.
-        List<List<CdnId>> overflow = new Departures(situation, region, Refused.NOTHING).ranked(Target::mayStillFail);
+        List<List<CdnId>> overflow = new Destinations(situation, region, Refused.NOTHING).ranked(Target::mayStillFail);
         List<List<CdnId>> all = to.isEmpty()
                 ? List.of(whenAllFail(region))
                 : Stream.concat(to.stream(), overflow.stream()).toList();
@@ -122,7 +122,7 @@ record RemovedCdns(Situation situation, CapacityLimits limits, BiConsumer<Region
      * are drained.
      */
     private List<List<CdnId>> ranked(RegionId region, Refused refused) {
-        Departures order = new Departures(situation, region, refused);
+        Destinations order = new Destinations(situation, region, refused);
         Predicate<Target> works = to -> !to.sorryPage() && to.usable();
         List<List<CdnId>> to = new ArrayList<>(order.ranked(works.and(Target::rested)));
         to.addAll(order.ranked(works.and(other -> !other.rested())));
@@ -177,7 +177,7 @@ record RemovedCdns(Situation situation, CapacityLimits limits, BiConsumer<Region
                 !to.sorryPage() && !to.verdict().state().fails() && !to.mayStillFail() && !hasErrorsDuringOutage(to);
         List<RegionId> regions = situation.regions().stream()
                 .filter(region -> !in(region).isEmpty())
-                .filter(region -> new Departures(situation, region, Refused.NOTHING)
+                .filter(region -> new Destinations(situation, region, Refused.NOTHING)
                                 .ranked(mayWork)
                                 .isEmpty()
                         || overflow(without, region))
@@ -267,7 +267,7 @@ record RemovedCdns(Situation situation, CapacityLimits limits, BiConsumer<Region
     /** Whether clearly fewer users would be above a limit once the faults and drains are over. Counts the room on ending CDNs, too. */
     private boolean faultsAddOverload(Situation open, Plan without) {
         Plan repaired = new RemovedCdns(open.repaired(), limits, notes).emptied(Refused.NOTHING);
-        return overloads(without) && limits.overloads(repaired, without) && repaired.moved(without) > GoalMoves.MORE_BP;
+        return overloads(without) && limits.overloads(repaired, without) && repaired.moved(without) > Goals.MORE_BP;
     }
 
     private void noteWait(RegionId region, String until) {

@@ -20,7 +20,7 @@ import java.util.Optional;
  * forth then, and caches that went cold can warm up. A return begins when the CDN has been healthy for its hold-down in the
  * region; each relapse doubles the hold-down. Every step needs the pause since the last one, an open window, a CDN that is
  * healthy and not slow, and the consent of its signals ({@link SignalGate}).
- * Its size is limited by {@link GoalMoves}, and the safety rules follow.
+ * Its size is limited by {@link ReturnSteps}, and the safety rules follow.
  *
  * <p>At a provider that holds one answer at a time, a return has a single step. Users come back before the hold-down ends
  * only if no other target can take them, or if every target that serves them now has become worse.
@@ -40,6 +40,9 @@ final class ReturnConditions {
 
     /** A step that is overdue by this time counts as stuck: it probably has no room, or a rule holds it. */
     private static final Duration STUCK_AFTER = Duration.ofMinutes(5);
+
+    /** A target that users left longer ago may take them at once. */
+    static final Duration JUST_LEFT = Duration.ofMinutes(5);
 
     private final Target target;
     private final Situation situation;
@@ -310,8 +313,31 @@ final class ReturnConditions {
                 || ((longUsable || workedLately()) && TargetComparison.likelyGain(from.verdict(), verdict));
     }
 
+    /**
+     * From when an edge that has failed may take users back: after it has worked for one TTL, and after five
+     * minutes in any case. Two CDNs that fail alternately then do not push users back and forth. Users on a sorry page
+     * do not wait.
+     */
+    Instant takesFailoverFrom() {
+        boolean left = target.edge()
+                && target.remembered().afterFault()
+                && target.weight() > 0
+                && situation.targets(target.region()).noneMatch(page -> page.sorryPage() && page.heldBp() > 0);
+        if (!left || !(target.state() instanceof TargetState.Out out)) {
+            return Instant.MIN;
+        }
+        Instant rested = out.since().plus(JUST_LEFT);
+        Instant works = target.verdict().sameUseSince().plus(situation.name().ttl());
+        return target.usable() && works.isBefore(rested) ? works : rested;
+    }
+
+    /** Whether it has not failed for five minutes if users left it after a fault. */
+    boolean worksAgain() {
+        return !target.remembered().afterFault() || !(target.state() instanceof TargetState.Out) || workedLately();
+    }
+
     /** Whether a CDN that users left has been healthy for five minutes, or usable for as long and is only slow or has few errors now. */
-    boolean workedLately() {
+    private boolean workedLately() {
         Optional<Instant> clean =
                 target.state() instanceof TargetState.Away left ? left.cleanSince() : Optional.empty();
         boolean longClean = clean.filter(since -> situation.reached(since.plus(WORSE_AFTER)))

@@ -24,7 +24,7 @@ public final class TargetMemory {
 
     private final Situation situation;
     /** Plans from the shares after the accepted moves. Made only while users return: settled names are noted in every round. */
-    private @Nullable GoalMoves later;
+    private @Nullable Goals later;
 
     private final Optional<Planner.Proposal> accepted;
     private final FailbackSpec failback;
@@ -229,7 +229,7 @@ public final class TargetMemory {
         if (target.standby()) {
             return target.warmBp() > 0 || situation.originStandsIn(target.region());
         }
-        return target.heldBp() > 0 && GoalMoves.withoutNotes(situation).belowReachableShare(target);
+        return target.heldBp() > 0 && Goals.of(situation).belowReachableShare(target);
     }
 
     private boolean onlyForLatency(Target to) {
@@ -245,7 +245,7 @@ public final class TargetMemory {
                             situation.assuming(any -> false, this::isStep).after(moves.plan()))
                     .orElse(situation)
                     .withOneAnswer();
-            later = GoalMoves.withoutNotes(after);
+            later = Goals.of(after);
         }
         return later.complete(target.region(), target.cdn());
     }

@@ -1,0 +1,145 @@
+package dev.trimtab.core.plan;
+
+import dev.trimtab.core.health.Verdict;
+import dev.trimtab.core.name.CdnId;
+import dev.trimtab.core.name.RegionId;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/** The order in which the targets of one region get users, whatever the reason for the move is. */
+record Destinations(Situation situation, RegionId region, Planner.Refused refused) {
+
+    private enum Rank {
+        /** Only these share users by their weights. */
+        IN_USE,
+        STANDBY,
+        STANDBY_WITH_ERRORS,
+        /** A healthy edge that users have not returned to yet, although its hold-down is over. */
+        RESTED,
+        /** The same during its hold-down. */
+        RECOVERED,
+        /** An edge that is DEGRADED without proven errors of its own, such as a slow one. */
+        WITHOUT_ERRORS,
+        /** A healthy edge whose contract ends tomorrow. */
+        ENDING,
+        ORIGIN,
+        /** An edge that users have left and that is not healthy, a drained one, or any other that ends. */
+        DOUBTFUL,
+        /** Without a verdict here, but it failed before or fails elsewhere. */
+        PROBABLY_DEAD,
+        SORRY_PAGE
+    }
+
+    private record Place(Rank rank, int betterEdges) {
+        static final Comparator<Place> BEST_FIRST =
+                Comparator.comparing(Place::rank).thenComparingInt(Place::betterEdges);
+    }
+
+    /** Targets that may take users, in groups, the best first. */
+    List<List<CdnId>> ranked(Predicate<Target> may) {
+        return ranked(may, to -> to.in() || (to.returning() && to.healthy()));
+    }
+
+    /** @param inUse the targets that count as in use for this move */
+    List<List<CdnId>> ranked(Predicate<Target> may, Predicate<Target> inUse) {
+        List<Target> all = situation
+                .targets(region)
+                .filter(may)
+                .filter(to -> !refused.refuses(to) && to.barred().isEmpty() && (!to.drained() || to.lastResort()))
+                .toList();
+        Map<Place, List<CdnId>> byPlace = all.stream()
+                .collect(Collectors.groupingBy(
+                        to -> place(to, all, inUse),
+                        () -> new TreeMap<>(Place.BEST_FIRST),
+                        Collectors.mapping(Target::cdn, Collectors.toList())));
+        List<List<CdnId>> groups = new ArrayList<>();
+        byPlace.forEach((place, cdns) -> {
+            if (place.rank() == Rank.IN_USE) {
+                groups.add(cdns);
+            } else {
+                boolean byErrors = cdns.stream().map(this::target).anyMatch(Destinations::reportsErrorsBeforeUse);
+                situation.name().fallbackOrder().stream()
+                        .filter(cdns::contains)
+                        .sorted(Comparator.comparingDouble(cdn -> byErrors ? SignalGate.failingPart(target(cdn)) : 0))
+                        .forEach(cdn -> groups.add(List.of(cdn)));
+            }
+        });
+        return groups;
+    }
+
+    /** Whatever its own rank is, a target comes after the edges that fail far less. A first plan keeps to the weights. */
+    private Place place(Target to, List<Target> all, Predicate<Target> inUse) {
+        Rank last = rank(to, inUse.test(to));
+        int betterEdges = 0;
+        for (Target edge : all) {
+            if (situation.current().isPresent() && outranks(edge, to)) {
+                last = Collections.max(List.of(last, rank(edge, inUse.test(edge))));
+                betterEdges++;
+            }
+        }
+        return new Place(last, betterEdges);
+    }
+
+    /**
+     * Whether an edge fails far less than another target. One that users have left may be HEALTHY for a moment between its errors;
+     * only edges without errors come before it.
+     */
+    static boolean outranks(Target edge, Target other) {
+        if (!TargetComparison.failsFarMore(other.verdict(), edge.verdict())) {
+            return false;
+        }
+        boolean inDoubt = other.is(Verdict.State.DEGRADED)
+                || (!other.in()
+                        && (edge.healthy() || edge.returns().withoutErrors())
+                        && !TargetComparison.hasErrors(edge.verdict()));
+        return inDoubt && edge.edge() && edge.usable() && !edge.drained() && !edge.ending();
+    }
+
+    private static Rank rank(Target to, boolean in) {
+        if (to.mayStillFail() || to.failsWhereKnown()) {
+            return Rank.PROBABLY_DEAD;
+        }
+        if (to.drained()) {
+            return Rank.DOUBTFUL;
+        }
+        if (to.edge() && to.ending()) {
+            boolean faultless =
+                    to.healthy() && !to.showsErrors() && SignalGate.errors(to).isEmpty();
+            return faultless && !to.lastDayBegun() ? Rank.ENDING : Rank.DOUBTFUL;
+        }
+        if (in && to.weight() > 0 && !to.sorryPage() && !to.ending()) {
+            return Rank.IN_USE;
+        }
+        return switch (to.spec().kind()) {
+            case EDGE -> in ? rankOfStandby(to) : rankOfEdgeNotInUse(to);
+            case ORIGIN -> Rank.ORIGIN;
+            case STATIC -> Rank.SORRY_PAGE;
+        };
+    }
+
+    /** A signal chooses the standby, but starts no change to another one. */
+    private static boolean reportsErrorsBeforeUse(Target edge) {
+        return edge.weight() == 0 && !edge.standsIn() && SignalGate.errors(edge).isPresent();
+    }
+
+    private static Rank rankOfStandby(Target edge) {
+        return edge.showsErrors() || reportsErrorsBeforeUse(edge) ? Rank.STANDBY_WITH_ERRORS : Rank.STANDBY;
+    }
+
+    private static Rank rankOfEdgeNotInUse(Target edge) {
+        if (edge.healthy()) {
+            return edge.rested() ? Rank.RESTED : Rank.RECOVERED;
+        }
+        return edge.returns().withoutErrors() ? Rank.WITHOUT_ERRORS : Rank.DOUBTFUL;
+    }
+
+    private Target target(CdnId cdn) {
+        return situation.target(region, cdn);
+    }
+}

@@ -1,0 +1,71 @@
+package dev.trimtab.core.plan;
+
+import dev.trimtab.core.health.Verdict;
+import dev.trimtab.core.intervention.Intervention;
+import dev.trimtab.core.name.RegionId;
+import java.util.Optional;
+
+/** Where the users of drained targets go in one region. A drain needs no quorum, but sends nobody to a target that is known to fail. */
+record Drains(Situation situation, RegionId region, Planner.Refused refused) implements Departures {
+
+    @Override
+    public Optional<Departure> from(Target from) {
+        return from.drain()
+                .filter(drain -> !from.lastResort())
+                .flatMap(drain -> Departure.of(
+                        from,
+                        from.heldBp(),
+                        destinations()
+                                .ranked(to -> !to.sorryPage()
+                                        && !worseForDrained(to, from)
+                                        && !awaitsVerdict(drain, from, to)
+                                        && (drain.overridesLiveEdge() || !bringsManyErrors(from, to))
+                                        && !badDetour(from, to)),
+                        () -> Optional.of(from + " is drained, but keeps " + from.shareInWords(from.heldBp())
+                                + ": no other target may take users")));
+    }
+
+    /** Whether users would go from a working target to one with many errors. The drain would keep them there when it is UNHEALTHY again. */
+    private static boolean bringsManyErrors(Target from, Target to) {
+        return to.hasManyErrors()
+                && !from.hasManyErrors()
+                && !from.verdict().state().fails();
+    }
+
+    /** If a rule keeps users off a target, a drain is held instead of sending them to the origin or to a doubtful edge. */
+    boolean badDetour(Target from, Target to) {
+        boolean diverted =
+                !refused.shortening().isEmpty() || targets().anyMatch(other -> other.edge() && refused.refuses(other));
+        boolean canWait =
+                from.usable() && !from.failsPartly() && SignalGate.errors(from).isEmpty();
+        boolean doubtful = to.failsPartly() ? !from.unhealthy() : canWait && !to.rested();
+        return diverted && (!to.edge() || doubtful);
+    }
+
+    /**
+     * Whether drained users would be worse off. An edge with ORIGIN_FAULT may take those who get errors, too. If it is down, it
+     * takes them only while nothing works: an outage of the origin may hide its own.
+     */
+    private boolean worseForDrained(Target to, Target from) {
+        Failovers failovers = new Failovers(situation, region, refused);
+        if (!to.is(Verdict.State.ORIGIN_FAULT) || from.sorryPage()) {
+            return to.unhealthy()
+                    || (from.is(Verdict.State.ORIGIN_FAULT)
+                            && failovers.edgesAwaitedUntil(to).isPresent());
+        }
+        boolean nothingWorks =
+                failovers.failsNearlyAlways(from.verdict()) && targets().noneMatch(Target::usable);
+        return from.usable() || (to.verdict().evidence().last().nearlyAllFailed() && !nothingWorks);
+    }
+
+    /**
+     * Whether a drain waits for the verdict on a target. One that has been UNKNOWN only since the drain began may be new, or its
+     * fault may be the reason why the users are still here. One whose last verdict was a failure needs an override, unless
+     * the same is true of the drained target.
+     */
+    private static boolean awaitsVerdict(Intervention.Drain drain, Target from, Target to) {
+        return (to.is(Verdict.State.UNKNOWN)
+                        && to.verdict().since().isAfter(drain.claim().since()))
+                || (to.mayStillFail() && !from.mayStillFail() && !drain.overridesLiveEdge());
+    }
+}

@@ -1,0 +1,269 @@
+package dev.trimtab.core.plan;
+
+import dev.trimtab.core.name.CdnId;
+import dev.trimtab.core.name.RegionId;
+import dev.trimtab.core.name.Shares;
+import dev.trimtab.core.plan.Planner.Refused;
+import dev.trimtab.core.spec.FailbackSpec;
+import dev.trimtab.core.spec.SafetyRuleSpec;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** The {@link GoalShares} of one situation, and how many users each target may gain on the way. Shared by {@link Rebalancing} and {@link ReturnSteps}. */
+final class Goals {
+    /** A return that a limit shortens waits for room for this much. */
+    static final int MORE_BP = 500;
+
+    /** Differences by rounding are no reason for a write. */
+    static final int ROUNDING_BP = 10;
+
+    static final String ASKS_FIRST = ", only with an operator's approval (failback mode manual)";
+
+    private final Situation situation;
+    private final CapacityLimits limits;
+    private final FailbackSpec failback;
+    private final RemovedCdns removed;
+    private @Nullable GoalShares goal;
+
+    Goals(Situation situation, CapacityLimits limits) {
+        this.situation = situation;
+        this.limits = limits;
+        this.failback = situation.failback();
+        this.removed = new RemovedCdns(situation, limits, (any, note) -> {});
+    }
+
+    static Goals of(Situation situation) {
+        return new Goals(situation, situation.limits());
+    }
+
+    /** Calculated only when needed, because it is the costliest part of a decision. */
+    GoalShares shares() {
+        if (goal == null) {
+            goal = GoalShares.of(situation, removed.emptied(Refused.NOTHING), any -> false, List.of());
+        }
+        return goal;
+    }
+
+    /** The goal within these rules, without the targets that get no users for now. */
+    GoalShares reachable(List<SafetyRuleSpec> rules) {
+        return !rules.isEmpty() || situation.allTargets().stream().anyMatch(Goals::keepsShare)
+                ? GoalShares.of(situation, removed.emptied(Refused.NOTHING), Goals::keepsShare, rules)
+                : shares();
+    }
+
+    /**
+     * Limits for the steps away from ending CDNs. Where an edge can take all of these users, the others get no more than their goal:
+     * a rebalancing would move them again. Users who get errors, and those on the last day, take any room.
+     */
+    CapacityLimits cappedAtFinalShares(CapacityLimits room, List<Allocation.Users> leaving) {
+        List<Target> capped = new ArrayList<>();
+        for (Allocation.Users users : leaving) {
+            Target from = users.source(situation);
+            if (!from.ending() || from.lastDayBegun() || !from.healthy() || situation.oneAnswer()) {
+                return room;
+            }
+            List<Target> first = users.to().stream()
+                    .limit(1)
+                    .flatMap(List::stream)
+                    .map(cdn -> situation.target(users.region(), cdn))
+                    .toList();
+            if (first.stream().anyMatch(Goals::takesAnyShare)) {
+                first.stream().filter(to -> !limits.of(to).isEmpty()).forEach(capped::add);
+            }
+        }
+        if (capped.isEmpty()) {
+            return room;
+        }
+        Plan end = reachable(List.of()).plan();
+        CapacityLimits all = room;
+        for (Target to : capped) {
+            all = all.and(to, "final share", to.shareIn(end));
+        }
+        return all;
+    }
+
+    /**
+     * The largest share of a target that has just come back. A return has proven only the configured share. So while another
+     * failure would be a relapse, it gets the users of targets that are out in steps, too.
+     */
+    private int trustedBp(Target to) {
+        if (situation.targetStates().allIn()
+                || situation.oneAnswer()
+                || !to.remembered().relapses().justBack(failback, situation.now())) {
+            return Shares.WHOLE;
+        }
+        return Math.max(to.configuredBp(), to.heldBp() + (pauses() ? 0 : failback.stepMaxBp()));
+    }
+
+    /** Whether a target is away, and the last change is more recent than the pause between steps. */
+    boolean pauses() {
+        return !situation.targetStates().allIn()
+                && situation
+                        .changed()
+                        .filter(last -> situation.justStepped(last.at()))
+                        .isPresent();
+    }
+
+    /**
+     * Whether a target keeps its share for now: it works but gets no more users, or it fails and its failover waits. The others
+     * divide the rest by weight.
+     */
+    private static boolean keepsShare(Target target) {
+        if (target.leaving()) {
+            return !target.drained()
+                    && target.heldBp() > 0
+                    && Planner.Failover.of(target.situation(), target.region(), target.cdn())
+                            .stays()
+                            .isPresent();
+        }
+        return stoppedByRule(target)
+                || (target.heldBp() < target.configuredBp()
+                        && (target.in() ? passedOver(target) : !target.returns().expected()));
+    }
+
+    /** Whether a custom rule leaves no room for the next step of its return, while users wait on an origin or a standby. */
+    private static boolean stoppedByRule(Target to) {
+        return to.returning()
+                && to.situation().anyStandsIn(to.region())
+                && to.situation().spec().safetyRules().stream()
+                        .anyMatch(rule -> rule.shortens()
+                                && rule.cdn().equals(Optional.of(to.cdn()))
+                                && to.heldBp() + MORE_BP > rule.limit());
+    }
+
+    /** Whether a target in use cannot take the users of an origin or a standby, and all others have their own shares and can take more. */
+    private static boolean passedOver(Target target) {
+        Situation situation = target.situation();
+        if (!situation.anyStandsIn(target.region())) {
+            return false;
+        }
+        List<Target> others = situation
+                .probed(target.region())
+                .filter(other ->
+                        other.weight() > 0 && !other.leaving() && !other.cdn().equals(target.cdn()))
+                .toList();
+        return (!target.healthy()
+                        || SignalGate.limitUnknown(target)
+                        || situation.limits().full(target))
+                && !others.isEmpty()
+                && others.stream().allMatch(other -> other.heldBp() >= other.configuredBp() && takesAnyShare(other));
+    }
+
+    /** An edge with a limit does not: its room may be needed in another region. */
+    private static boolean takesAnyShare(Target to) {
+        boolean faultless =
+                to.healthy() && !to.showsErrors() && SignalGate.holds(to).isEmpty();
+        return faultless
+                && to.edge()
+                && to.in()
+                && !to.ending()
+                && to.situation().limits().of(to).isEmpty();
+    }
+
+    /** The largest share of a target without a return. A standby takes the users of an origin in steps. */
+    int mayGain(Target to) {
+        if (!to.in()
+                || !to.healthy()
+                || signal(to).isPresent()
+                || NewOutage.missingProof(to).isPresent()) {
+            return 0;
+        }
+        if (to.weight() == 0) {
+            boolean relievesOrigin = to.edge() && situation.originStandsIn(to.region()) && !pauses();
+            return relievesOrigin ? to.heldBp() + failback.stepMaxBp() : to.warmBp();
+        }
+        // With one answer, any gain moves all users.
+        int own = situation.oneAnswer() ? 0 : to.configuredBp();
+        int most = worseForDisplaced(to) ? own : trustedBp(to);
+        return SignalGate.errors(to).isPresent() ? Math.min(most, to.heldBp() + strandedBp(to)) : most;
+    }
+
+    /** Whether users are away from a target, and this one has more errors than one that would give it users. */
+    private boolean worseForDisplaced(Target to) {
+        List<Target> all = situation.probed(to.region()).toList();
+        return all.stream().anyMatch(left -> left.weight() > 0 && !left.in())
+                && all.stream()
+                        .anyMatch(from -> from.usable()
+                                && TargetComparison.hasMoreErrors(to.verdict(), from.verdict())
+                                && from.heldBp() > from.shareIn(shares().plan()));
+    }
+
+    /** Why signals keep a target in use from getting more users. */
+    Optional<String> signal(Target to) {
+        return SignalGate.holds(to).filter(why -> strandedBp(to) == 0);
+    }
+
+    /**
+     * The users whom a target takes although signals hold it: those on an origin or a standby while no target has failed. Without a
+     * value for its demand, it may have no room for them. They go to reported errors only if that halves theirs, or if a drain or pin
+     * has just left them on an origin: their load there may cause these errors, as in a drill that the same signal stopped.
+     */
+    private int strandedBp(Target to) {
+        if (SignalGate.limitUnknown(to)
+                || situation.probed(to.region()).anyMatch(other -> other.weight() > 0 && !other.in())) {
+            return 0;
+        }
+        return situation
+                .targets(to.region())
+                .filter(from -> from.standsIn()
+                        && ((!from.edge() && situation.interventionEnded())
+                                || SignalGate.holdsMove(from, to).isEmpty()))
+                .mapToInt(from -> from.heldBp() - from.warmBp())
+                .sum();
+    }
+
+    /** The users whom a plan would leave on failing targets and sorry pages after a failover, and the limits that keep them there. */
+    record Stuck(int bp, List<CapacityLimits.Limit> limits) {}
+
+    Stuck stuck(Plan plan) {
+        Situation then = situation.after(plan);
+        Allocation failover = new Allocation(then, limits, plan);
+        int bp = Allocation.sum(failover.move(leaving(then, Why.FAILOVER)));
+        return new Stuck(bp, bp == 0 ? List.of() : failover.reached());
+    }
+
+    /** The users who should leave and have targets to go to. */
+    static List<Allocation.Users> leaving(Situation in, Why why) {
+        return Departures.of(why, in, Refused.NOTHING).stream()
+                .map(Departures.Departure::users)
+                .filter(users -> !users.to().isEmpty())
+                .toList();
+    }
+
+    /** Whether a target that users left has its full share again. The rest would follow at once, without steps. */
+    boolean complete(RegionId region, CdnId cdn) {
+        Target target = situation.target(region, cdn);
+        // A target with weight has no goal while others use all of its capacity.
+        // With one answer, a target without users is back only when the region has reached its goal.
+        boolean back = target.heldBp() > 0 || target.weight() == 0 || (situation.oneAnswer() && arrived(region));
+        return back && target.heldBp() + ROUNDING_BP >= fullBp(target);
+    }
+
+    /** Whether a target is below the share that it gets while others without users wait for their return. */
+    boolean belowReachableShare(Target target) {
+        Predicate<Target> waits = other -> other.heldBp() == 0 && keepsShare(other);
+        return situation.probed(target.region()).anyMatch(waits)
+                && target.heldBp() + ROUNDING_BP
+                        < target.shareIn(GoalShares.of(situation, removed.emptied(Refused.NOTHING), waits, List.of())
+                                .plan());
+    }
+
+    /** The share with which a return ends. An origin without a weight gets users only from a failing or full target. */
+    int fullBp(Target to) {
+        int planned = to.shareIn(shares().plan());
+        return to.edge() || to.weight() > 0 ? planned : Math.min(planned, to.warmBp());
+    }
+
+    private boolean arrived(RegionId region) {
+        return situation.published().in(region).equals(shares().plan().in(region));
+    }
+
+    /** Which part of a move the capacities allow. */
+    double part(Plan from, Plan to, CapacityLimits.Use use) {
+        double part = limits.fit(from, to, use).part();
+        return part < 1 && situation.oneAnswer() ? 0 : part;
+    }
+}

@@ -1,0 +1,102 @@
+package dev.trimtab.core.plan;
+
+import dev.trimtab.core.name.CdnId;
+import dev.trimtab.core.name.RegionId;
+import dev.trimtab.core.spec.FailbackSpec;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Predicate;
+
+/** Where users of a full target may go in one region: because it is overloaded, or to make room for others. */
+record Overflow(Situation situation, RegionId region, Planner.Refused refused) {
+
+    /** After this, users move to a CDN with errors to make room. A shorter outage is not worth it: they stay there until their return. */
+    private static final Duration LONG_OUTAGE = Duration.ofMinutes(5);
+
+    private static final double FAILURES_MAX_IN_LONG_OUTAGE = 0.25;
+
+    /** Which of the edges that users have left may take users of a full target. */
+    enum Recovered {
+        /** All that a failover may use: otherwise other users have to stay on a failing target or a sorry page. */
+        ANY,
+        /** Those that are only slow or past their hold-down, while returns are open. None with manual failback. */
+        RESTED,
+        /** Also those in their hold-down that have worked for five minutes. */
+        ALLOWED,
+        /** The same with manual failback. The approval of a return covers only its steps, so these users need their own. */
+        IF_APPROVED
+    }
+
+    /** Targets for the users of a full one. Empty when a pin keeps them there, or when it does not work. */
+    static List<List<CdnId>> insteadOf(Target full, Planner.Refused refused, Recovered recovered) {
+        return new Overflow(full.situation(), full.region(), refused).othersThan(full, recovered);
+    }
+
+    private List<List<CdnId>> othersThan(Target full, Recovered recovered) {
+        if (situation.pinned(region) || !full.usable()) {
+            return List.of();
+        }
+        boolean approved =
+                recovered == Recovered.IF_APPROVED || situation.failback().mode() != FailbackSpec.Mode.MANUAL;
+        double tolerated = toleratedFailureRatio(recovered);
+        Predicate<Target> works = to -> to.healthy()
+                || (to.in() && to.edge() && to.returns().withoutErrors())
+                || to.returns().takesOverflowBelow(tolerated)
+                || (to.returns().slowEdge()
+                        && (recovered == Recovered.ANY
+                                || (!TargetComparison.hasErrors(to.verdict())
+                                        && SignalGate.errors(to).isEmpty())));
+        Predicate<Target> mayComeBack = to -> approved
+                && (to.returns().open()
+                        || (recovered == Recovered.ALLOWED && to.returns().mayGainEarly()))
+                && (to.rested()
+                        || to.returns().reducedForLatency()
+                        || (recovered != Recovered.RESTED && to.returns().worksAgain()));
+        Predicate<Target> allowed = recovered == Recovered.ANY ? this::betterThanFailing : mayComeBack.or(Target::in);
+        return new Destinations(situation, region, refused)
+                .ranked(
+                        to -> !to.cdn().equals(full.cdn())
+                                && !to.sorryPage()
+                                && works.test(to)
+                                && !NewOutage.mayBeUnnoticedAt(to)
+                                && !sharesFaultOfOtherRegion(to)
+                                && !(recovered == Recovered.RESTED
+                                        && new Drains(situation, region, refused).badDetour(full, to))
+                                && situation.reached(to.returns().takesFailoverFrom())
+                                && allowed.test(to),
+                        to -> to.healthy()
+                                && (to.in() || to.returning())
+                                && SignalGate.errors(to).isEmpty());
+    }
+
+    /** Whether a CDN is down in another region, and may fail as often here. With intermittent errors, the verdicts differ by chance. */
+    private boolean sharesFaultOfOtherRegion(Target to) {
+        return situation.regions().stream()
+                .map(other -> situation.target(other, to.cdn()))
+                .anyMatch(there -> there.unhealthy() && TargetComparison.mayShareFault(there.verdict(), to.verdict()));
+    }
+
+    /** The failure ratio that users of a full target may get, so that it has room. Only drains ask for RESTED. */
+    private double toleratedFailureRatio(Recovered recovered) {
+        return switch (recovered) {
+            case RESTED -> 0;
+            case ALLOWED, IF_APPROVED -> TargetComparison.FEW;
+            case ANY -> inLongOutage() ? FAILURES_MAX_IN_LONG_OUTAGE : TargetComparison.FEW;
+        };
+    }
+
+    private boolean inLongOutage() {
+        return situation.allTargets().stream()
+                .anyMatch(dead -> dead.edge()
+                        && dead.servesNothing()
+                        && situation.reached(dead.verdict().since().plus(LONG_OUTAGE)));
+    }
+
+    /** Whether users of the failing targets could go there directly. They must not reach it through a full target without proof. */
+    private boolean betterThanFailing(Target to) {
+        return situation
+                .targets(region)
+                .filter(from -> from.unhealthy() && from.heldBp() > 0)
+                .allMatch(from -> TargetComparison.clearlyBetter(from.verdict(), to.verdict()));
+    }
+}

@@ -1,0 +1,273 @@
+package dev.trimtab.core.plan;
+
+import dev.trimtab.core.health.Verdict;
+import dev.trimtab.core.name.RegionId;
+import dev.trimtab.core.name.Shares;
+import java.time.temporal.ChronoUnit;
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.function.BiPredicate;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** How many users leave a target that fails partly, is slow or whose contract ends, in one region, and where they go. */
+record PartialMoves(Situation situation, RegionId region, Planner.Refused refused) implements Departures {
+
+    /**
+     * Each further step away from a partly failing target is this many times the share moved so far. Half of all users then
+     * move in three writes instead of five.
+     */
+    private static final int STEP_TIMES = 2;
+
+    @Override
+    public Optional<Departure> from(Target from) {
+        return reliefDue(from) ? relief(from) : Optional.empty();
+    }
+
+    /** Limits what a partial move gives a CDN in its hold-down. Its step depends on its own share, not on those of the others. */
+    static CapacityLimits withStepsInHoldDown(Situation situation, CapacityLimits limits) {
+        CapacityLimits all = limits;
+        for (Target to : situation.allTargets()) {
+            if (!situation.oneAnswer()
+                    && to.state() instanceof TargetState.Out out
+                    && !situation.reached(to.verdict().sameUseSince().plus(out.holdDown()))
+                    && to.remembered().afterFault()
+                    && !to.returns().pastHoldDown()) {
+                int step = Math.max(situation.failback().stepMaxBp(), STEP_TIMES * to.heldBp());
+                all = all.and(to, "step during the hold-down", to.heldBp() + step);
+            }
+        }
+        return all;
+    }
+
+    /**
+     * Whether the pause since the last partial move has passed. All regions share it, so that one fault needs few writes. Users who
+     * get errors do not wait after a move away from another CDN.
+     */
+    private boolean reliefDue(Target from) {
+        return situation.allTargets().stream()
+                .filter(other -> !from.failsPartly() || other.cdn().equals(from.cdn()))
+                .noneMatch(other ->
+                        other.state() instanceof TargetState.Eased last && situation.justStepped(last.steppedAt()));
+    }
+
+    /**
+     * Why users of an edge that is only slow stay for now. Those on an origin need free room more. And right after a step of a
+     * return, the recovered CDN would get two steps at once.
+     */
+    private Optional<String> latencyWaits(Target from) {
+        if (!from.returns().slowEdge()) {
+            return Optional.empty();
+        }
+        if (situation.originStandsIn(region)) {
+            return Optional.of("it is only slow, and the users on the origin move first");
+        }
+        return situation
+                .returnPauseEnds(region)
+                .map(end -> "it is only slow, and the pause after a step of a return lasts until "
+                        + end.truncatedTo(ChronoUnit.SECONDS));
+    }
+
+    private Optional<Departure> toBetterTarget(Target from) {
+        Predicate<Target> better = to -> !(to.ending() && from.verdict().slowOnly())
+                && (TargetComparison.gains(from.verdict(), to.verdict())
+                        || TargetComparison.likelyGain(from.verdict(), to.verdict()));
+        Optional<String> waits = latencyWaits(from);
+        Predicate<Target> takes = better.and(
+                to -> waits.isEmpty() && SignalGate.holdsMove(from, to).isEmpty());
+        return reduce(
+                        from,
+                        reducedBp(from),
+                        takes,
+                        () -> heldBySignal(from, better).or(() -> waits))
+                .or(() -> toOtherStandby(from, takes));
+    }
+
+    private Optional<Departure> relief(Target from) {
+        if (from.sorryPage()) {
+            return Optional.empty();
+        }
+        Optional<Departure> forFault = gains(from) || joins(from) ? toBetterTarget(from) : Optional.empty();
+        Optional<Departure> forContract = from.ending()
+                ? reduce(from, endingBp(from), to -> replaces(to, from), () -> Optional.of(whyNotReplaced(from)))
+                : Optional.empty();
+        // If both reasons apply, the one that moves more users counts.
+        return Stream.concat(forFault.stream(), forContract.stream())
+                .max(Comparator.comparingInt(
+                        one -> one.stays().isPresent() ? 0 : one.users().bp()));
+    }
+
+    private Optional<Departure> reduce(
+            Target from, int keepsBp, Predicate<Target> takes, Supplier<Optional<String>> whyNot) {
+        return Departure.of(
+                from,
+                from.heldBp() - keepsBp,
+                destinations()
+                        .ranked(
+                                to -> alternative(from, to) && takes.test(to),
+                                to -> takesByWeight(to)
+                                        || (from.ending() && to.returns().mayGainEarly())),
+                () -> whyNot.get().map(why -> from + " gives up no users: " + why));
+    }
+
+    /** {@link #reducedBp} leaves the users of a standby to a return. That takes many steps, so they move to a healthy standby meanwhile. */
+    private Optional<Departure> toOtherStandby(Target from, Predicate<Target> takes) {
+        return from.standby() && from.failsPartly() && !situation.oneAnswer()
+                ? reduce(
+                        from,
+                        0,
+                        takes.and(to -> to.weight() == 0 && to.in() && to.healthy() && !to.ending()),
+                        Optional::empty)
+                : Optional.empty();
+    }
+
+    private Optional<String> heldBySignal(Target from, Predicate<Target> better) {
+        return targets()
+                .filter(to -> alternative(from, to) && better.test(to))
+                .flatMap(to -> SignalGate.holdsMove(from, to).stream())
+                .findFirst();
+    }
+
+    private String whyNotReplaced(Target ending) {
+        return ending.endOfContract() + ", but "
+                + targets()
+                        .filter(to -> alternative(ending, to) && to.outlasts(ending))
+                        .flatMap(to -> SignalGate.holds(to).stream())
+                        .findFirst()
+                        .or(this::othersComeFirst)
+                        .orElse("no CDN that ends later is healthy and ready for users");
+    }
+
+    /**
+     * Whether a target may take users of a CDN whose contract ends. Until its last day, there is time to wait for a healthy one,
+     * and for the return to one that has failed.
+     */
+    private boolean replaces(Target to, Target ending) {
+        boolean ready = (to.in()
+                        || (to.returning() && to.returns().open())
+                        || to.returns().mayGainEarly())
+                && to.returns().clean()
+                && situation.reached(to.returns().probedEnoughAt())
+                && SignalGate.holds(to).isEmpty();
+        return to.outlasts(ending) && ((ready && othersComeFirst().isEmpty()) || ending.lastDayBegun());
+    }
+
+    /** Why the end of a contract waits: a failover or a drain needs the room, or the steps of a return take these users along. */
+    private Optional<String> othersComeFirst() {
+        if (targets().anyMatch(other -> other.leaving() && other.heldBp() > 0)) {
+            return Optional.of("users of a failing or drained target move first");
+        }
+        boolean waits = situation.justReturned()
+                || situation.allTargets().stream().anyMatch(to -> to.returns().stepsNow());
+        return waits ? Optional.of("it waits for the next step of a return") : Optional.empty();
+    }
+
+    /**
+     * Whether an edge is among the first to take users of one that fails partly. One whose users are returning is: otherwise the
+     * next step of its return would move many of them again. One that they left because it is slow is not: they would leave it
+     * again.
+     */
+    private static boolean takesByWeight(Target to) {
+        return SignalGate.errors(to).isEmpty()
+                && (to.in()
+                        || (to.rested() && to.returns().open() && !to.returns().asksFirst()));
+    }
+
+    /** The largest share of a CDN whose contract ends. */
+    private int endingBp(Target from) {
+        return situation.oneAnswer()
+                ? 0
+                : Math.max(0, from.heldBp() - situation.failback().stepMaxBp());
+    }
+
+    /**
+     * The largest share of a partly failing target: at least half of its configured share, or a small one when many
+     * requests fail. Each step may move twice the share moved so far: the other CDN has carried that, and is still
+     * better. Without a share to divide, all users leave when many requests fail or no return will move them, and none before.
+     */
+    private int reducedBp(Target from) {
+        boolean large = anyAlternative(from, TargetComparison::large);
+        int held = from.heldBp();
+        if (!inSteps(from)) {
+            return large ? 0 : failsWithoutReturn(from) ? afterStepBp(from) : held;
+        }
+        int configured = from.configuredBp();
+        int step = Math.max(situation.failback().stepMaxBp(), STEP_TIMES * movedBp(from));
+        int least = large ? Math.min(situation.failback().firstStepBp(), configured / 2) : configured / 2;
+        return Math.max(Math.min(least, held), held - step);
+    }
+
+    /**
+     * The share by which the next step is sized: how far the target is below its configured share. One that has taken the users of a
+     * failed CDN is far above that, so what its destinations carry already counts, too.
+     */
+    private int movedBp(Target from) {
+        boolean failsAboveItsShare =
+                from.heldBp() > from.configuredBp() && !from.verdict().slowOnly();
+        Predicate<Target> carries = to -> to.returning()
+                || (to.state() instanceof TargetState.Out && to.returns().asksFirst())
+                || (failsAboveItsShare && TargetComparison.likelyGain(from.verdict(), to.verdict()));
+        int carried = targets()
+                .filter(to -> from.state() instanceof TargetState.Eased && carries.test(to) && alternative(from, to))
+                .mapToInt(Target::heldBp)
+                .sum();
+        return Math.max(carried, from.configuredBp() - from.heldBp());
+    }
+
+    /**
+     * The share of a target without weight after its next step. A standby, or a single answer, needs only one. An origin loses users
+     * slowly, because the misses of cold caches would add to its errors.
+     */
+    private int afterStepBp(Target from) {
+        int step = Math.max(situation.failback().stepMaxBp(), STEP_TIMES * (Shares.WHOLE - from.heldBp()));
+        return from.edge() || situation.oneAnswer() ? 0 : Math.max(0, from.heldBp() - step);
+    }
+
+    private boolean inSteps(Target from) {
+        return !situation.oneAnswer() && from.weight() > 0;
+    }
+
+    /**
+     * Whether a standby or an origin without weight has errors, and no edge is about to take its users back in steps. With one answer they wait for a stuck
+     * return, too: otherwise their cache misses would reach the origin unchecked.
+     */
+    private boolean failsWithoutReturn(Target from) {
+        Predicate<Target> returns = to -> to.weight() > 0
+                && !to.ending()
+                && to.returns().pastHoldDown()
+                && to.returns().expected()
+                && to.returns().open()
+                && (situation.oneAnswer() || !to.returns().stuck());
+        return from.weight() == 0
+                && from.failsPartly()
+                && targets().noneMatch(returns.and(to -> alternative(from, to)));
+    }
+
+    /** Whether a partial move helps. Requires a quorum for DEGRADED: the newest probes alone may come from one network. */
+    private boolean gains(Target from) {
+        return from.is(Verdict.State.DEGRADED) && anyAlternative(from, TargetComparison::gains);
+    }
+
+    /**
+     * Whether this region joins a step that another one takes for the same CDN. It needs less proof then, so that one
+     * fault in many regions is handled in the same write.
+     */
+    private boolean joins(Target from) {
+        return from.is(Verdict.State.DEGRADED)
+                && anyAlternative(from, TargetComparison::likelyGain)
+                && situation.regions().stream().anyMatch(other -> gains(situation.target(other, from.cdn())));
+    }
+
+    private boolean anyAlternative(Target from, BiPredicate<Verdict, Verdict> better) {
+        return situation
+                .targets(from.region())
+                .anyMatch(to -> alternative(from, to) && better.test(from.verdict(), to.verdict()));
+    }
+
+    /** Whether a target may take part of another one's share. An origin takes only users with errors, and needs a weight for those of an edge. */
+    private static boolean alternative(Target from, Target to) {
+        boolean suitable = to.edge() || (from.failsPartly() && !to.sorryPage() && (to.weight() > 0 || !from.edge()));
+        return !to.equals(from) && suitable && to.usable() && to.returns().mayRelieve(from);
+    }
+}

@@ -1,0 +1,348 @@
+package dev.trimtab.core.plan;
+
+import dev.trimtab.core.name.CdnId;
+import dev.trimtab.core.name.RegionId;
+import dev.trimtab.core.name.Shares;
+import dev.trimtab.core.observe.LoadSignals;
+import dev.trimtab.core.plan.Overflow.Recovered;
+import dev.trimtab.core.plan.Planner.Proposal;
+import dev.trimtab.core.plan.Planner.Refused;
+import dev.trimtab.core.spec.FailbackSpec;
+import dev.trimtab.core.spec.SafetyRuleSpec;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import java.util.function.Predicate;
+import java.util.function.ToIntFunction;
+import java.util.stream.Stream;
+
+/** Moves users for new weights, and off targets that are above their limits. Small moves wait, so that few writes are needed. */
+final class Rebalancing {
+
+    /** Where a limit cuts shares, they follow demand and cache hit ratio only when they change by this much. */
+    private static final int CHANGE_MIN_BP = 250;
+
+    /** A smaller change is written if it takes this part of its load from a full edge. For a small CDN, a few users are many. */
+    private static final double OVERLOAD_MIN = 0.04;
+
+    private final Situation situation;
+    private final CapacityLimits limits;
+    private final FailbackSpec failback;
+    private final Goals goals;
+    private final BiConsumer<RegionId, String> notes;
+    private final RemovedCdns removed;
+
+    /** @param notes told what limits or delays the moves */
+    Rebalancing(Situation situation, CapacityLimits limits, Goals goals, BiConsumer<RegionId, String> notes) {
+        this.situation = situation;
+        this.limits = limits;
+        this.failback = situation.failback();
+        this.goals = goals;
+        this.notes = notes;
+        this.removed = new RemovedCdns(situation, limits, notes);
+    }
+
+    /**
+     * Whether the reserve below the limits stays free on the way to a goal. Otherwise users of other regions would have to free it,
+     * write after write. It is used only where even the shares without faults need it.
+     */
+    private boolean keepsReserve(GoalShares towards) {
+        return limits.exceeded(towards.plan()).isEmpty()
+                || limits.exceeded(
+                                GoalShares.repaired(situation, towards.plan()).plan())
+                        .isEmpty();
+    }
+
+    Optional<Proposal> propose(Refused refused) {
+        Plan same = situation.published();
+        if (removed.haveUsers()) {
+            return removed.leave(refused);
+        }
+        boolean returning = returning();
+        ToIntFunction<Target> most =
+                to -> refused.refuses(to) || returning || pausesAfterReturn(to) || hasRoomFromFailover(to)
+                        ? 0
+                        : goals.mayGain(to);
+        List<CapacityLimits.Limit> exceeded = limits.exceeded(same);
+        // The usual case during an outage. It needs no goal, which is the costliest part of a decision.
+        if (exceeded.isEmpty()
+                && situation.allTargets().stream()
+                        .noneMatch(to -> to.heldBp() < Math.min(Shares.WHOLE, most.applyAsInt(to)))) {
+            noteWaits(same);
+            return Optional.empty();
+        }
+        List<SafetyRuleSpec> rules = refused.shortening();
+        GoalShares reachable = goals.reachable(rules);
+        // Weights that break a rule may be a typo. Only users of an origin or a standby move up to its limit.
+        // An ending CDN loses its users in steps, see PartialMoves.
+        Predicate<Target> leaves = from -> (rules.isEmpty() || from.standsIn())
+                && from.usable()
+                && !from.ending()
+                && !awaitsReturn(from)
+                && !savesOriginLoad(from);
+        Plan byWeight = reachable.from(same, Shares.WHOLE, most, leaves);
+        double part = rules.isEmpty()
+                ? goals.part(same, byWeight, situation.use())
+                : limits.and(rules).fit(same, byWeight, situation.use()).part();
+        if (keepsReserve(reachable)) {
+            part = Math.min(part, goals.part(same, byWeight, CapacityLimits.Use.LASTING));
+        }
+        Plan weighted = same.toward(byWeight, part);
+        boolean limited = part < 1
+                || !limits.exceeded(weighted).isEmpty()
+                || reachable.limited()
+                || !situation.signals().equals(LoadSignals.NONE);
+        List<CapacityLimits.Limit> fullEdges =
+                exceeded.stream().filter(limit -> !limit.origin()).toList();
+        Predicate<Plan> worthAWrite = plan -> !(limited && situation.changedWithin(Situation.MORE_AFTER, Why.REBALANCE))
+                && (excess(fullEdges, same) - excess(fullEdges, plan) >= OVERLOAD_MIN
+                        || same.shares().keySet().stream()
+                                .anyMatch(region -> !small(region, same.in(region), plan.in(region), limited)));
+        Plan allowed = withoutOverload(refused, weighted, Recovered.ALLOWED);
+        Plan offered = failback.mode() == FailbackSpec.Mode.MANUAL
+                ? inWholeParts(same, withoutOverload(refused, weighted, Recovered.IF_APPROVED))
+                : allowed;
+        boolean asks = !worthAWrite.test(allowed) && worthAWrite.test(offered);
+        Plan plan = asks ? offered : allowed;
+        noteWaits(plan);
+        for (CapacityLimits.Limit limit : exceeded) {
+            for (RegionId region : limit.regions()) {
+                Target full = situation.target(region, limit.cdn());
+                boolean overloaded = !limit.origin()
+                        && !limit.allows(same)
+                        && full.heldBp() > 0
+                        && !full.leaving()
+                        && !situation.pinned(region);
+                if (overloaded || full.shareIn(plan) < full.heldBp()) {
+                    notes.accept(
+                            region,
+                            limit.cdn()
+                                    + (limit.allows(same)
+                                            ? " is near its limit: "
+                                            : " has more users than it can serve: ")
+                                    + limit
+                                    + (asks ? Goals.ASKS_FIRST : ""));
+                }
+            }
+        }
+        if (!worthAWrite.test(plan)) {
+            return warming(refused, plan);
+        }
+        noteGainsByWeight(weighted, plan);
+        return Proposal.of(situation, Why.REBALANCE, same, plan, asks);
+    }
+
+    /** While a target is away, its state would otherwise be the only reason for a move between the others. */
+    private void noteGainsByWeight(Plan weighted, Plan plan) {
+        situation.regions().stream()
+                .filter(region -> !situation.probed(region).allMatch(Target::in))
+                .flatMap(situation::probed)
+                .filter(to -> to.weight() > 0 && Math.min(to.shareIn(weighted), to.shareIn(plan)) > to.heldBp())
+                .forEach(to -> notes.accept(to.region(), to + " gets more users by its weight"));
+    }
+
+    /** The first users for a cold cache, if even the best plan moves hardly anybody off an overloaded target. */
+    private Optional<Proposal> warming(Refused refused, Plan best) {
+        Plan same = situation.published();
+        if (situation.oneAnswer() || limits.allow(best) || same.moved(best) >= CHANGE_MIN_BP) {
+            return Optional.empty();
+        }
+        List<Allocation.Users> waiting = overflow(refused.withFull(limits.exceeded(same)), same, Recovered.ALLOWED, 0);
+        return new CacheWarming(situation, limits.and(refused.shortening()), same, waiting)
+                .propose(Why.REBALANCE, notes);
+    }
+
+    /** A move in the largest whole parts that end the overload of edges. The load of an origin changes too often for small parts. */
+    private Plan inWholeParts(Plan same, Plan exact) {
+        List<CapacityLimits.Limit> relieved = limits.exceeded(same).stream()
+                .filter(limit -> !limit.origin() && limit.allows(exact))
+                .toList();
+        return Stream.of(Goals.MORE_BP, CHANGE_MIN_BP, CapacityLimits.TRICKLE_BP)
+                .map(partBp -> same.inWholeParts(exact, partBp))
+                .filter(plan -> relieved.stream().allMatch(limit -> limit.allows(plan)))
+                .findFirst()
+                .orElse(exact);
+    }
+
+    /** What the last step of a return left over waits like another step, if the CDN has recovered only recently. */
+    private boolean pausesAfterReturn(Target to) {
+        return !situation.reached(to.verdict().sameUseSince().plus(failback.holdDownMax()))
+                && !situation.anyStandsIn(to.region())
+                && situation.justReturned();
+    }
+
+    /** Whether a limited CDN has just been left in another region. Its room is not refilled at once, because the outage may spread. */
+    private boolean hasRoomFromFailover(Target to) {
+        return to.edge()
+                && !limits.of(to).isEmpty()
+                && situation.regions().stream()
+                        .map(region -> situation.target(region, to.cdn()))
+                        .anyMatch(there -> there.unhealthy()
+                                && there.state() instanceof TargetState.Out out
+                                && !situation.reached(out.since().plus(Situation.MORE_AFTER)));
+    }
+
+    /** Notes the targets in use that their health or their signals keep from getting more users. */
+    private void noteWaits(Plan next) {
+        situation.regions().stream()
+                .flatMap(situation::targets)
+                .filter(to -> to.in() && to.usable() && to.shareIn(next) <= to.heldBp())
+                .forEach(to -> (to.healthy()
+                                ? goals.signal(to)
+                                        .or(() -> Optional.of("a return has just taken a step")
+                                                .filter(any -> pausesAfterReturn(to) && !returning()))
+                                        .or(() -> Optional.of("it failed in another region less than 2 min ago")
+                                                .filter(any -> hasRoomFromFailover(to)))
+                                        .or(() -> NewOutage.missingProof(to))
+                                : Optional.of("it is degraded: " + to.verdict().reason()))
+                        .filter(why -> to.shareIn(goals.shares().plan()) > to.heldBp() + Goals.ROUNDING_BP)
+                        .ifPresent(why -> notes.accept(to.region(), to + " gets no more users because " + why)));
+    }
+
+    /**
+     * Whether a target keeps its extra users until they return to another one, so that they move only once. That return must
+     * be running or scheduled. Users on an origin or a standby do not wait for it.
+     */
+    private boolean awaitsReturn(Target from) {
+        return from.in()
+                && !from.standsIn()
+                && situation
+                        .probed(from.region())
+                        .filter(away -> away.weight() > 0 && !away.ending() && !away.leaving())
+                        .anyMatch(away -> away.returns().expected());
+    }
+
+    /** Whether an edge keeps its users, because others wait for room at the origin, and its cache is better than another one. */
+    private boolean savesOriginLoad(Target from) {
+        return !limits.ofOrigins().isEmpty()
+                && situation.probed(from.region()).anyMatch(other -> !other.leaving() && from.cachesBetterThan(other))
+                && othersWaitForOrigin();
+    }
+
+    private boolean othersWaitForOrigin() {
+        return Stream.of(Goals.leaving(situation, Why.FAILOVER), Goals.leaving(situation, Why.OPERATOR))
+                .anyMatch(users -> {
+                    Allocation allocation = new Allocation(situation, limits, situation.published());
+                    return !allocation.move(users).isEmpty() && allocation.fillsOrigin();
+                });
+    }
+
+    /** Targets above their limits give up as many users as they must, as far as others have room for them. */
+    private Plan withoutOverload(Refused refused, Plan plan, Recovered recovered) {
+        // Freeing a reserve is not urgent. Right after another change, it would only correct that one.
+        if (limits.allow(plan) && situation.changedLately()) {
+            return plan;
+        }
+        List<CapacityLimits.Limit> exceeded = limits.exceeded(plan);
+        Refused full = refused.withFull(exceeded);
+        Plan best = plan;
+        int bestPercent = 0;
+        // Where one region has no room, the others give up more. The least percentage that does it: by tens, then
+        // exactly.
+        for (int percent = situation.oneAnswer() ? 100 : 0;
+                percent <= 100 && excess(exceeded, best) > 0;
+                percent += 10) {
+            Plan next = shedding(full, plan, recovered, percent);
+            if (excess(exceeded, next) < excess(exceeded, best)) {
+                best = next;
+                bestPercent = percent;
+            }
+        }
+        for (int percent = bestPercent - 9; percent > 0 && percent < bestPercent && !situation.oneAnswer(); percent++) {
+            Plan next = shedding(full, plan, recovered, percent);
+            if (excess(exceeded, next) <= excess(exceeded, best)) {
+                return next;
+            }
+        }
+        return best;
+    }
+
+    /** The plan after the {@link #overflow} has left. Freeing a reserve is not worth another one's reserve. */
+    private Plan shedding(Refused full, Plan plan, Recovered recovered, int percent) {
+        Allocation allocation = new Allocation(situation, limits.and(full.shortening()), plan)
+                .with(limits.allow(plan) ? CapacityLimits.Use.WITH_RESERVE : situation.use());
+        allocation.move(overflow(full, plan, recovered, percent));
+        return allocation.plan();
+    }
+
+    /** In every region, full targets give up their excess and this percentage of their users. */
+    private List<Allocation.Users> overflow(Refused full, Plan plan, Recovered recovered, int percent) {
+        TreeMap<TargetStates.Key, Allocation.Users> leaving = new TreeMap<>();
+        for (CapacityLimits.Limit limit : limits.exceeded(plan)) {
+            double part = Math.min(1, limits.excess(limit, plan) + percent / 100.0);
+            for (RegionId region : limit.regions()) {
+                Target from = situation.target(region, limit.cdn());
+                Predicate<Target> worse = other -> (limit.allows(plan) && onlyForOverload(other))
+                        || errorsOutweighOverload(limits.excess(limit, plan), from, other);
+                List<List<CdnId>> to = Allocation.without(
+                        Overflow.insteadOf(from, full, recovered), cdn -> worse.test(situation.target(region, cdn)));
+                int users = (int) Math.ceil(plan.in(region).of(limit.cdn()) * part);
+                leaving.merge(
+                        new TargetStates.Key(region, limit.cdn()),
+                        new Allocation.Users(region, Optional.of(limit.cdn()), users, returningLast(region, to)),
+                        (one, other) -> one.bp() > other.bp() ? one : other);
+            }
+        }
+        return List.copyOf(leaving.values());
+    }
+
+    /** Within each group, a CDN that returns after a fault comes last. So it keeps to its steps while its equals have room. */
+    private List<List<CdnId>> returningLast(RegionId region, List<List<CdnId>> groups) {
+        Predicate<CdnId> returns = cdn -> {
+            Target to = situation.target(region, cdn);
+            return to.returning() && to.remembered().afterFault();
+        };
+        return groups.stream()
+                .flatMap(group -> Allocation.withLast(List.of(group), returns).stream())
+                .toList();
+    }
+
+    /** Whether a target takes users only of one that is above its limit, not of one that is in its reserve. */
+    private static boolean onlyForOverload(Target to) {
+        return !to.edge()
+                || !to.rested()
+                || (!to.in() && !to.returns().open())
+                || (to.failsPartly() && !to.returns().withoutErrors())
+                || SignalGate.holds(to).isPresent();
+    }
+
+    /** Where a provider holds one answer, all users move. The destination's errors may then affect more of them than the overload. */
+    private boolean errorsOutweighOverload(double excess, Target from, Target to) {
+        return situation.oneAnswer()
+                && SignalGate.errors(to).isPresent()
+                && SignalGate.errorRatio(to) > excess + SignalGate.errorRatio(from);
+    }
+
+    private double excess(List<CapacityLimits.Limit> exceeded, Plan plan) {
+        return exceeded.stream()
+                .mapToDouble(limit -> limits.excess(limit, plan))
+                .sum();
+    }
+
+    /** Whether a difference from the weights is too small for a write of its own. */
+    private boolean small(RegionId region, Shares before, Shares after, boolean limited) {
+        int least = limited || goals.pauses() ? Math.min(CHANGE_MIN_BP, failback.stepMaxBp()) : Goals.ROUNDING_BP;
+        return before.equals(after)
+                || (before.movedTo(after) < least
+                        && before.bp().keySet().equals(after.bp().keySet())
+                        && !finalShares(region, after));
+    }
+
+    /** Whether these are the configured shares, or what they become without a CDN whose contract ends. */
+    private boolean finalShares(RegionId region, Shares shares) {
+        return situation.targets(region).anyMatch(Target::ending)
+                ? situation.targetStates().allIn()
+                        && !goals.shares().limited()
+                        && shares.equals(goals.shares().plan().in(region))
+                : situation.name().configuredShares(region).equals(Optional.of(shares));
+    }
+
+    /** Whether a return is under way in any region. Its next step also brings the other shares to their weights: one write, not two. */
+    private boolean returning() {
+        Duration soon = failback.stepEvery().multipliedBy(2);
+        return situation.anyState(state -> state instanceof TargetState.Returning under
+                && !situation.reached(under.steppedAt().plus(soon)));
+    }
+}

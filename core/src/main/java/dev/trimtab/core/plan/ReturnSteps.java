@@ -1,0 +1,223 @@
+package dev.trimtab.core.plan;
+
+import dev.trimtab.core.name.RegionId;
+import dev.trimtab.core.name.Shares;
+import dev.trimtab.core.plan.Planner.Proposal;
+import dev.trimtab.core.plan.Planner.Refused;
+import dev.trimtab.core.spec.FailbackSpec;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.ToIntFunction;
+
+/** The size of the next step of all returns that {@link ReturnConditions} allow. */
+final class ReturnSteps {
+    private final Situation situation;
+    private final CapacityLimits limits;
+    private final FailbackSpec failback;
+    private final Goals goals;
+    private final BiConsumer<RegionId, String> notes;
+    private final RemovedCdns removed;
+
+    /** @param notes told what limits or delays the moves */
+    ReturnSteps(Situation situation, CapacityLimits limits, Goals goals, BiConsumer<RegionId, String> notes) {
+        this.situation = situation;
+        this.limits = limits;
+        this.failback = situation.failback();
+        this.goals = goals;
+        this.notes = notes;
+        this.removed = new RemovedCdns(situation, limits, notes);
+    }
+
+    Optional<Proposal> propose(Refused refused) {
+        // With manual failback, an approved return waits for the approval of another one only if it needs the room.
+        boolean approvedGoOn = failback.mode() == FailbackSpec.Mode.MANUAL
+                && new ReturnSteps(situation, limits, goals, (any, note) -> {})
+                        .propose(refused, Target::returning)
+                        .isPresent();
+        return propose(refused, to -> to.returning() || !approvedGoOn);
+    }
+
+    private Optional<Proposal> propose(Refused refused, Predicate<Target> which) {
+        List<Target> growing = growing(refused, which);
+        if (growing.isEmpty()) {
+            return Optional.empty();
+        }
+        boolean begins = !growing.stream().allMatch(Target::returning);
+        Plan base = removed.emptied(refused);
+        int allowed =
+                situation.oneAnswer() ? Shares.WHOLE : situation.name().limits().returnPerChangeBp();
+        ToIntFunction<Target> others = to -> refused.refuses(to) ? 0 : goals.mayGain(to);
+        Plan together = stepSparingFullEdges(base, allowed, growing, others);
+        Plan next = heldByOrigin(base, together) ? nextStep(base, allowed, growing, none -> 0) : together;
+        // A CDN in its reserve gets users back only if others leave it, or if the goal needs the reserve.
+        for (CapacityLimits.Limit limit : limits.exceeded(base)) {
+            List<Target> held = growing.stream().filter(limit::appliesTo).toList();
+            double tolerated =
+                    Math.max(limit.load(base), limit.load(goals.shares().plan())) + Goals.ROUNDING_BP;
+            if (!held.isEmpty() && (!limit.allows(base) || limit.load(next) > tolerated)) {
+                return withoutFull(refused, which, limit, held);
+            }
+        }
+        int most = base.moved(next);
+        CapacityLimits.Fit fit = limits.and(refused.shortening())
+                .fit(
+                        base,
+                        next,
+                        most <= CapacityLimits.TRICKLE_BP ? CapacityLimits.Use.HEADROOM : CapacityLimits.Use.NORMAL);
+        // A capacity does not make a step small.
+        boolean small = fit.part() < 1
+                && (situation.oneAnswer() || most * fit.part() < Math.min(Goals.MORE_BP, allowed) || growsSoon(fit));
+        Optional<CapacityLimits.Limit> full = (begins
+                        ? fullEvenWith(others, base, growing)
+                        : Optional.<CapacityLimits.Limit>empty())
+                .or(() -> fit.by().filter(by -> small));
+        if (full.isPresent()) {
+            return withoutFull(refused, which, full.get(), growing);
+        }
+        Plan plan = base.toward(next, fit.part());
+        if (takesAwaitedRoom(base, plan)) {
+            note(growing, to -> "a return waits until users have left a failing target or a sorry page");
+            return Optional.empty();
+        }
+        String asks = begins && failback.mode() == FailbackSpec.Mode.MANUAL ? Goals.ASKS_FIRST : "";
+        note(
+                growing.stream().filter(to -> to.shareIn(plan) > to.heldBp()).toList(),
+                to -> to + " returns in steps, this step to " + Shares.percent(to.shareIn(plan)) + " of "
+                        + Shares.percent(goals.fullBp(to)) + asks);
+        return Proposal.of(situation, Why.RETURN, base, plan, begins);
+    }
+
+    /** Whether an origin allows less than half a step, while caches still fill with the users of the last one. */
+    private boolean growsSoon(CapacityLimits.Fit step) {
+        return step.part() < 0.5
+                && step.by().filter(CapacityLimits.Limit::origin).isPresent()
+                && situation.allTargets().stream().anyMatch(Target::warmsUp)
+                && situation.changedLately();
+    }
+
+    /**
+     * Each region takes a whole step. If that would fill a CDN, all regions go the same part of their way instead: such an exchange
+     * fits wherever its start and its end do.
+     */
+    private Plan nextStep(Plan base, int allowed, List<Target> growing, ToIntFunction<Target> others) {
+        Plan each = goals.shares()
+                .from(base, allowed, to -> growing.contains(to) ? step(to) : others.applyAsInt(to), Target::usable);
+        if (situation.oneAnswer() || goals.part(base, each, CapacityLimits.Use.LASTING) == 1) {
+            return each;
+        }
+        Plan end = goals.shares()
+                .from(
+                        base,
+                        Shares.WHOLE,
+                        to -> growing.contains(to) ? goals.fullBp(to) : others.applyAsInt(to),
+                        Target::usable);
+        // Only the goal itself is known to fit.
+        if (!end.sameSharesAs(goals.shares().plan())) {
+            return each;
+        }
+        double part = Math.min(1, (double) allowed / base.moved(end));
+        for (Target to : growing) {
+            part = Math.min(part, (double) (step(to) - to.heldBp()) / (goals.fullBp(to) - to.heldBp()));
+        }
+        Plan even = base.toward(end, part);
+        // Rounding must not make the step larger than the safety rules allow.
+        return base.moved(even) <= allowed ? even : base.toward(end, part * allowed / (allowed + Goals.ROUNDING_BP));
+    }
+
+    /** Whether the limit of an origin makes a step too small. The misses of other targets that gain users with it may be the cause. */
+    private boolean heldByOrigin(Plan base, Plan step) {
+        CapacityLimits.Fit fit = limits.fit(base, step, CapacityLimits.Use.NORMAL);
+        return fit.by().filter(CapacityLimits.Limit::origin).isPresent()
+                && base.moved(step) * fit.part() < Goals.MORE_BP;
+    }
+
+    /** An edge that stays full gets no users along with a step, unless the step needs that exchange. They would have to leave it again. */
+    private Plan stepSparingFullEdges(Plan base, int allowed, List<Target> growing, ToIntFunction<Target> others) {
+        Plan step = nextStep(base, allowed, growing, others);
+        List<CapacityLimits.Limit> full = limits.exceeded(step).stream()
+                .filter(limit -> !limit.origin() && !limit.allows(base))
+                .toList();
+        if (full.isEmpty()) {
+            return step;
+        }
+        Refused spared = Refused.NOTHING.withFull(full);
+        Plan sparing = nextStep(base, allowed, growing, to -> spared.refuses(to) ? 0 : others.applyAsInt(to));
+        return goals.part(base, sparing, CapacityLimits.Use.NORMAL) == 1 ? sparing : step;
+    }
+
+    /** The targets that may take users back now. */
+    private List<Target> growing(Refused refused, Predicate<Target> which) {
+        List<Target> ready = situation.regions().stream()
+                .flatMap(situation::targets)
+                .filter(to ->
+                        which.test(to) && !refused.refuses(to) && to.returns().mayGrow())
+                .toList();
+        // No return begins for the few basis points that rounding leaves of a capacity.
+        Predicate<Target> room =
+                to -> goals.fullBp(to) > Math.max(to.heldBp(), goals.shares().limited() ? Goals.ROUNDING_BP : 0);
+        ready.stream()
+                .filter(to -> !room.test(to) && goals.shares().limited() && !goals.complete(to.region(), to.cdn()))
+                .forEach(to -> notes.accept(to.region(), "a return waits until " + to + " has capacity left"));
+        return ready.stream().filter(room).toList();
+    }
+
+    /** The next share of a target whose users return. */
+    private int step(Target to) {
+        if (situation.oneAnswer()) {
+            return Shares.WHOLE;
+        }
+        // A returning target has no users if its first step was withdrawn.
+        boolean first = (to.state() instanceof TargetState.Out && to.heldBp() < failback.firstStepBp())
+                || (to.returning() && to.heldBp() == 0);
+        int next = Math.min(goals.fullBp(to), first ? failback.firstStepBp() : to.heldBp() + failback.stepMaxBp());
+        // A slow CDN takes only the users of origins. Those of a healthy CDN would leave it again.
+        return to.verdict().slowOnly() ? Math.min(next, to.heldBp() + situation.onOriginsBp(to.region())) : next;
+    }
+
+    /**
+     * A return begins only if more than its first step has room, alone or in an exchange; otherwise the limit that allows too little.
+     *
+     * @param others the largest share of the other targets, which may free room by taking users
+     */
+    private Optional<CapacityLimits.Limit> fullEvenWith(ToIntFunction<Target> others, Plan base, List<Target> growing) {
+        return full(base, growing, none -> 0)
+                .filter(alone -> full(base, growing, others).isPresent());
+    }
+
+    private Optional<CapacityLimits.Limit> full(Plan base, List<Target> growing, ToIntFunction<Target> others) {
+        Plan whole = goals.shares()
+                .from(
+                        base,
+                        Shares.WHOLE,
+                        to -> growing.contains(to) ? Shares.WHOLE : others.applyAsInt(to),
+                        Target::usable);
+        CapacityLimits.Fit fit = limits.fit(base, whole, CapacityLimits.Use.DIRECT);
+        return fit.by().filter(by -> base.moved(whole) * fit.part() < Goals.MORE_BP);
+    }
+
+    /** Whether a step loads such a limit, without letting clearly more of these users leave. */
+    private boolean takesAwaitedRoom(Plan base, Plan step) {
+        Goals.Stuck now = goals.stuck(base);
+        return now.limits().stream().anyMatch(limit -> limit.load(step) > limit.load(base) + CapacityLimits.ROUNDING_BP)
+                && goals.stuck(step).bp() > now.bp() - Goals.MORE_BP;
+    }
+
+    /** The returns without more users for a full target: they may free the room that it needs. */
+    private Optional<Proposal> withoutFull(
+            Refused refused, Predicate<Target> which, CapacityLimits.Limit full, List<Target> waiting) {
+        Refused rest = refused.withFull(List.of(full));
+        Optional<Proposal> others = rest.equals(refused) ? Optional.empty() : propose(rest, which);
+        Plan after = others.map(Proposal::plan).orElse(situation.published());
+        note(
+                waiting.stream().filter(to -> to.shareIn(after) <= to.heldBp()).toList(),
+                to -> "a return waits for " + full);
+        return others;
+    }
+
+    private void note(List<Target> targets, Function<Target, String> text) {
+        targets.forEach(target -> notes.accept(target.region(), text.apply(target)));
+    }
+}
