@@ -8,13 +8,11 @@ import dev.trimtab.core.name.ProviderId;
 import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.name.SortedArrayMap;
 import dev.trimtab.core.name.SteeredName;
-import dev.trimtab.core.plan.Plan;
 import dev.trimtab.core.port.DnsProvider;
 import dev.trimtab.core.port.Leadership;
 import dev.trimtab.core.port.LoopPorts;
 import dev.trimtab.core.records.Capabilities;
 import dev.trimtab.core.records.Snapshot;
-import dev.trimtab.core.safety.Decision;
 import dev.trimtab.core.safety.SafetyContext;
 import dev.trimtab.core.spec.NameSpec;
 import dev.trimtab.core.spec.Spec;
@@ -29,7 +27,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -62,7 +59,7 @@ public final class ControlLoop {
     private final ResolverAnswers resolvers = new ResolverAnswers();
     private final int parallelFrom;
 
-    private final Map<SteeredName, String> approvals = new ConcurrentHashMap<>();
+    private final Approvals approvals = new Approvals();
     /** Names whose records an operator's request has changed since the last round. */
     private final Set<SteeredName> recordsChanged = ConcurrentHashMap.newKeySet();
 
@@ -159,7 +156,7 @@ public final class ControlLoop {
             configure(input.spec());
         }
         queue.add(before, input);
-        approvals.keySet().forEach(queue::add);
+        approvals.names().forEach(queue::add);
         recordsChanged.removeIf(name -> {
             queue.add(name);
             return true;
@@ -174,7 +171,7 @@ public final class ControlLoop {
         Set<SteeredName> names = configured.names().keySet();
         states.retain(names);
         views.keySet().retainAll(names);
-        approvals.keySet().retainAll(names);
+        approvals.retain(names);
         synchronizer.configure(configured);
         propagation.retain(names);
     }
@@ -265,7 +262,7 @@ public final class ControlLoop {
                 input.gates(),
                 context,
                 records,
-                Optional.ofNullable(approvals.get(name.name())),
+                approvals.of(name.name()),
                 input.fence().filter(fence -> !absent),
                 input.now());
         return Reconciler.propose(evaluateAll ? state.unplanned() : state, step);
@@ -347,29 +344,9 @@ public final class ControlLoop {
                 synchronizer.nextReadAt(step.name(), result.state().memory().publication(), providers, step.now());
         queue.addAt(step.name().name(), Reconciler.recheckAt(candidate, result, readAt));
         gateControl.need(step.name().name(), candidate.needed());
-        dropApproval(step, result);
-    }
-
-    /**
-     * Removes an approval after a provider has taken its plan, when no plan waits, or when another one is offered. It must not
-     * apply when the same shares are offered again later.
-     */
-    private void dropApproval(StepInput step, Reconciler.Result result) {
-        step.approved()
-                .filter(digest -> !waits(result.decision(), digest)
-                        && !WaitingPlan.waitsForProviders(digest, result.state().memory(), step))
-                .ifPresent(digest -> {
-                    approvals.remove(step.name().name(), digest);
-                    queue.add(step.name().name());
-                });
-    }
-
-    private static boolean waits(Decision decision, String digest) {
-        return switch (decision.disposition()) {
-            case HOLD, STAND_BY -> true;
-            case AWAIT_APPROVAL -> decision.wanted().map(Plan::digest).equals(Optional.of(digest));
-            case WRITE, KEEP, RECORD_ONLY -> false;
-        };
+        if (approvals.endsAfter(step, result)) {
+            queue.add(step.name().name());
+        }
     }
 
     private void show(Reconciler.Candidate candidate, Reconciler.Result result) {

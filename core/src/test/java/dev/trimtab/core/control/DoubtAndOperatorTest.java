@@ -208,6 +208,27 @@ class DoubtAndOperatorTest {
     }
 
     @Test
+    void an_approval_ends_during_a_long_outage_of_all_targets() {
+        world.configure(Automation.RECOMMEND);
+        world.run(Duration.ofSeconds(10));
+        approveWhatWaits();
+        world.fail(A, FailureClass.STATUS);
+        world.run(Duration.ofSeconds(3));
+        String digest = world.view().decision().wanted().orElseThrow().digest();
+        world.fail(World.B, FailureClass.STATUS);
+        world.fail(World.ORIGIN, FailureClass.STATUS);
+        world.run(Duration.ofSeconds(5));
+        world.loop().approve(WWW, digest);
+        world.run(Duration.ofMinutes(3));
+
+        world.repair(World.B);
+        world.run(Duration.ofMinutes(1));
+
+        assertThat(world.published().of(A)).isEqualTo(5_000);
+        assertThat(world.view().decision().wanted().orElseThrow().digest()).isEqualTo(digest);
+    }
+
+    @Test
     void an_approval_applies_to_one_outage() {
         world.configure(Automation.RECOMMEND);
         world.run(Duration.ofSeconds(10));

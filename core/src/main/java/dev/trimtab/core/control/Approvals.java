@@ -1,0 +1,75 @@
+package dev.trimtab.core.control;
+
+import dev.trimtab.core.name.ClockSkewGuard;
+import dev.trimtab.core.name.SteeredName;
+import dev.trimtab.core.plan.Plan;
+import dev.trimtab.core.safety.Decision;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * The plans that operators have approved and that are not in DNS yet. An approval waits with its plan, for a freeze, a rule or a
+ * provider. It must not apply when the same shares are offered again later: the operator has not seen what happened in between.
+ */
+final class Approvals {
+    /** For so long a held name may want other shares, such as during a few errors of the destination. */
+    private static final Duration INTERRUPTION_MAX = Duration.ofMinutes(2);
+
+    private final Map<SteeredName, Approval> byName = new ConcurrentHashMap<>();
+
+    /** @param interruptedAt since when the decision is about other shares */
+    private record Approval(String digest, Optional<Instant> interruptedAt) {}
+
+    /** Safe for use by any thread. */
+    void put(SteeredName name, String digest) {
+        byName.put(name, new Approval(digest, Optional.empty()));
+    }
+
+    /** The digest of the approved plan. */
+    Optional<String> of(SteeredName name) {
+        return Optional.ofNullable(byName.get(name)).map(Approval::digest);
+    }
+
+    Set<SteeredName> names() {
+        return byName.keySet();
+    }
+
+    void retain(Set<SteeredName> configured) {
+        byName.keySet().retainAll(configured);
+    }
+
+    /** Notes the result of a step, and returns whether it ends the approval that the step has used. */
+    boolean endsAfter(StepInput step, Reconciler.Result result) {
+        SteeredName name = step.name().name();
+        Approval used = byName.get(name);
+        if (used == null || !step.approved().equals(Optional.of(used.digest()))) {
+            return false;
+        }
+        Optional<Approval> next = next(used, step, result);
+        next.ifPresentOrElse(kept -> byName.replace(name, used, kept), () -> byName.remove(name, used));
+        return next.isEmpty();
+    }
+
+    private static Optional<Approval> next(Approval approval, StepInput step, Reconciler.Result result) {
+        String digest = approval.digest();
+        Decision decision = result.decision();
+        boolean held = decision.holds() || decision.disposition() == Decision.Disposition.STAND_BY;
+        boolean wanted = decision.wanted().map(Plan::digest).equals(Optional.of(digest));
+        if ((held && wanted)
+                || WaitingPlan.waitsForProviders(digest, result.state().memory(), step)) {
+            return Optional.of(new Approval(digest, Optional.empty()));
+        }
+        Instant since = approval.interruptedAt().orElse(step.now());
+        return held && !tooLong(since, step.now())
+                ? Optional.of(new Approval(digest, Optional.of(since)))
+                : Optional.empty();
+    }
+
+    private static boolean tooLong(Instant interruptedAt, Instant now) {
+        return ClockSkewGuard.passed(interruptedAt, INTERRUPTION_MAX, now);
+    }
+}
