@@ -10,6 +10,7 @@ import dev.trimtab.core.plan.ShareDivision;
 import dev.trimtab.core.plan.Situation;
 import dev.trimtab.core.plan.TargetState;
 import dev.trimtab.core.plan.TargetStates;
+import dev.trimtab.core.port.PlanStore;
 import dev.trimtab.core.records.Publication;
 import dev.trimtab.core.safety.Decision;
 import dev.trimtab.core.safety.SafetyContext;
@@ -47,6 +48,11 @@ public record NameView(
     /** The regions with separate verdicts and plans: the configured ones, if all providers support that. */
     public List<RegionId> regions() {
         return verdicts.isEmpty() ? spec.regions() : List.copyOf(verdicts.keySet());
+    }
+
+    /** What the control loop remembers of the name, without its decisions about drift. */
+    public PlanStore.Memory memory() {
+        return new PlanStore.Memory(publication, targetStates, changes);
     }
 
     /** What the planner knows of the name, except its last change. */

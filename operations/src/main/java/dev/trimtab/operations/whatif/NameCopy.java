@@ -15,7 +15,6 @@ import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.name.TargetId;
 import dev.trimtab.core.plan.ShareDivision;
-import dev.trimtab.core.port.PlanStore;
 import dev.trimtab.core.safety.SafetyContext;
 import dev.trimtab.core.spec.CdnKind;
 import dev.trimtab.core.spec.FailureClass;
@@ -47,7 +46,7 @@ record NameCopy(Spec spec, NameSpec name, List<RegionId> regions, ShareDivision 
 
     /** What the control loop remembers of a name. */
     static NameState state(NameView name) {
-        return NameState.of(new PlanStore.Memory(name.publication(), name.targetStates(), name.changes()));
+        return NameState.of(name.memory());
     }
 
     /** One round, with all gates open. */

@@ -24,7 +24,6 @@ import dev.trimtab.core.spec.Spec;
 import dev.trimtab.core.spec.VantageSpec;
 import dev.trimtab.core.spec.Voters;
 import dev.trimtab.core.status.NameView;
-import dev.trimtab.core.status.RoundView;
 import dev.trimtab.sim.world.SimAgent;
 import dev.trimtab.sim.world.SimController;
 import dev.trimtab.sim.world.SimWorld;
@@ -179,11 +178,7 @@ final class WhatIfRun {
     }
 
     NameView seen() {
-        return view().names().firstEntry().getValue();
-    }
-
-    private RoundView view() {
-        return controller.loop().view().orElseThrow();
+        return controller.loop().view().orElseThrow().names().firstEntry().getValue();
     }
 
     Instant now() {

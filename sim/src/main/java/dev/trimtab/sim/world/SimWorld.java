@@ -4,7 +4,6 @@ import dev.trimtab.core.event.Event;
 import dev.trimtab.core.name.ProviderId;
 import dev.trimtab.core.observe.LoadSignals;
 import dev.trimtab.core.port.BypassGate;
-import dev.trimtab.core.port.PlanStore;
 import dev.trimtab.core.records.Capabilities;
 import dev.trimtab.core.spec.Spec;
 import dev.trimtab.core.status.NameView;
@@ -38,12 +37,12 @@ public class SimWorld {
     /** Puts what another controller knows of a name into the store, and its plan into all zones. */
     public void resume(NameView name) {
         name.publication().ifPresent(published -> {
-            PlanStore.Memory memory = new PlanStore.Memory(name.publication(), name.targetStates(), name.changes());
+
             // With a lower fence than that of the plan, a controller would lose its lease at its first move.
             store.plans()
                     .putAll(
                             published.generation().fence(),
-                            new TreeMap<>(Map.of(name.spec().name(), memory)));
+                            new TreeMap<>(Map.of(name.spec().name(), name.memory())));
             zones.forEach(zone -> zone.provider().begin(published.recordSet(name.spec(), SimController.OWNER)));
         });
     }
