@@ -3,7 +3,6 @@ package dev.trimtab.core.control;
 import dev.trimtab.core.event.Event;
 import dev.trimtab.core.health.Verdict;
 import dev.trimtab.core.intervention.Intervention;
-import dev.trimtab.core.intervention.Interventions;
 import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.ProviderId;
 import dev.trimtab.core.name.RegionId;
@@ -22,12 +21,12 @@ import dev.trimtab.core.records.Generation;
 import dev.trimtab.core.records.Publication;
 import dev.trimtab.core.safety.Decider;
 import dev.trimtab.core.safety.Decision;
+import dev.trimtab.core.safety.GateDecision;
 import dev.trimtab.core.safety.RecentFailovers;
 import dev.trimtab.core.safety.RuleResult;
 import dev.trimtab.core.safety.SafetyContext;
 import dev.trimtab.core.safety.SafetyContext.Condition;
 import dev.trimtab.core.safety.SafetyReview;
-import dev.trimtab.core.spec.Automation;
 import dev.trimtab.core.spec.NameSpec;
 import dev.trimtab.core.spec.SafetyRuleSpec;
 import dev.trimtab.core.spec.Spec;
@@ -114,13 +113,9 @@ public final class Reconciler {
         if (situation.gates().isEmpty() || situation.current().isEmpty()) {
             return new Candidate(state, input, asked, outcome, Collections.emptySortedSet());
         }
-        Decision open =
-                Decider.decide(asked.withoutWaits(situation.withOpenGates())).decision();
-        SortedSet<CdnId> needed = originsToOpen(open, situation);
-        Decider.Outcome explained = whyGateStaysClosed(open, situation, needed)
-                .map(outcome::alsoBecause)
-                .orElse(outcome);
-        return new Candidate(state, input, asked, explained, needed);
+        GateDecision gates = GateDecision.of(asked, situation);
+        return new Candidate(
+                state, input, asked, gates.whyClosed().map(outcome::alsoBecause).orElse(outcome), gates.needed());
     }
 
     /** For a dry run; see {@link Decider#decideCommand}. */
@@ -207,46 +202,6 @@ public final class Reconciler {
             }
         }
         return false;
-    }
-
-    /** Origins behind gates that have users, or would get some with the next write if their gates were open. */
-    private static SortedSet<CdnId> originsToOpen(Decision open, Situation situation) {
-        boolean automated = automated(situation.name(), situation.interventions());
-        boolean follows = open.writes()
-                || open.disposition() == Decision.Disposition.AWAIT_APPROVAL
-                || (automated && heldForSomeTime(open, situation.spec()));
-        return situation.originsToOpen((follows ? open.wanted() : situation.current()).orElseThrow(), automated);
-    }
-
-    /** Names a custom rule that holds the failover for which a gate would open. Its numbers are only assumed, so they are left out. */
-    private static Optional<String> whyGateStaysClosed(Decision open, Situation situation, SortedSet<CdnId> needed) {
-        return customRuleAgainst(open, situation.spec())
-                .filter(rule -> open.move() == Move.ESCAPE && rule.lasting().isZero())
-                .flatMap(rule -> situation.originsToOpen(open.wanted().orElseThrow(), false).stream()
-                        .filter(origin -> !needed.contains(origin))
-                        .findFirst()
-                        .map(origin -> "the gate of " + origin + " is not opened, because rule " + rule.id() + " ("
-                                + rule + ") would hold the failover"));
-    }
-
-    /** Whether a custom rule holds a plan until its condition has lasted. That condition may need the open gate. */
-    private static boolean heldForSomeTime(Decision decision, Spec spec) {
-        return customRuleAgainst(decision, spec)
-                .filter(rule -> !rule.lasting().isZero())
-                .isPresent();
-    }
-
-    private static Optional<SafetyRuleSpec> customRuleAgainst(Decision decision, Spec spec) {
-        return spec.safetyRules().stream()
-                .filter(rule -> decision.heldBy().map(RuleResult::rule).equals(Optional.of(rule.id())))
-                .findFirst();
-    }
-
-    /** Whether mode and freezes let automation write the name. */
-    private static boolean automated(NameSpec name, Interventions interventions) {
-        return name.steered()
-                && name.automation() != Automation.OBSERVE
-                && !Decider.frozen(name, Optional.empty(), Move.ESCAPE, interventions);
     }
 
     /** The input of the safety rules, with what is known of the name itself. */
@@ -380,7 +335,7 @@ public final class Reconciler {
         Instant stale = input.now().minus(input.name().detect().staleAfter());
         boolean reports =
                 input.context().evidenceAt().filter(at -> !at.isBefore(stale)).isPresent();
-        boolean stopped = !reports || !automated(input.name(), input.interventions());
+        boolean stopped = !reports || !Decider.automated(input.name(), input.interventions());
         return publication.move() == Move.OPERATOR || (stopped && WaitingPlan.commandsAskFor(state, input));
     }
 
@@ -390,7 +345,8 @@ public final class Reconciler {
         if (input.interventions().releaseOf(name.name()).isPresent()) {
             return DesiredRecords.Access.RELEASED;
         }
-        return input.fence().isPresent() && (byOperator ? name.steered() : automated(name, input.interventions()))
+        return input.fence().isPresent()
+                        && (byOperator ? name.steered() : Decider.automated(name, input.interventions()))
                 ? DesiredRecords.Access.WRITE
                 : DesiredRecords.Access.READ_ONLY;
     }

@@ -17,6 +17,7 @@ import dev.trimtab.core.plan.Situation;
 import dev.trimtab.core.plan.TargetComparison;
 import dev.trimtab.core.plan.Why;
 import dev.trimtab.core.safety.Decision.Disposition;
+import dev.trimtab.core.spec.Automation;
 import dev.trimtab.core.spec.Fact;
 import dev.trimtab.core.spec.FailbackSpec;
 import dev.trimtab.core.spec.NameSpec;
@@ -639,8 +640,12 @@ public final class Decider {
         if (TargetRules.allTargetsFail(situation.spec(), situation.name(), situation.verdicts())) {
             List<RuleResult> results = allowingRemovedCdns(
                     SafetyReview.examine(input.review(situation.current(), current, Move.REBALANCE)));
+            String because =
+                    situation.interventions().changeSharesOf(situation.name().name())
+                            ? whyKept(current)
+                            : "shares stay as they are";
             Decision held =
-                    decided(situation, Optional.of(current), Move.REBALANCE, Disposition.KEEP, AS_PLANNED, results);
+                    decided(situation, Optional.of(current), Move.REBALANCE, Disposition.KEEP, because, results);
             if (held.holds()) {
                 return new Outcome(held, Optional.empty(), situation);
             }
@@ -717,7 +722,9 @@ public final class Decider {
         if (move == Move.OPERATOR) {
             return Disposition.WRITE;
         }
-        Disposition approved = input.approved().filter(wanted.digest()::equals).isPresent()
+        Disposition approved = input.approved()
+                        .filter(digest -> digest.equals(wanted.digest()))
+                        .isPresent()
                 ? Disposition.WRITE
                 : Disposition.AWAIT_APPROVAL;
         boolean asks = name.failback().mode() == FailbackSpec.Mode.MANUAL && moves.begins();
@@ -746,5 +753,12 @@ public final class Decider {
                                         .filter(plan -> plan.hasRemovedTargets(name))
                                         .isEmpty());
         };
+    }
+
+    /** Whether mode and freezes let automation write the name. */
+    public static boolean automated(NameSpec name, Interventions interventions) {
+        return name.steered()
+                && name.automation() != Automation.OBSERVE
+                && !frozen(name, Optional.empty(), Move.ESCAPE, interventions);
     }
 }

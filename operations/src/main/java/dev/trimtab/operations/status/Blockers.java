@@ -1,5 +1,6 @@
 package dev.trimtab.operations.status;
 
+import dev.trimtab.core.gate.OriginGate;
 import dev.trimtab.core.health.Verdict;
 import dev.trimtab.core.intervention.Intervention;
 import dev.trimtab.core.intervention.Interventions;
@@ -10,9 +11,12 @@ import dev.trimtab.core.plan.CapacityLimits;
 import dev.trimtab.core.plan.Move;
 import dev.trimtab.core.plan.Plan;
 import dev.trimtab.core.plan.Planner;
+import dev.trimtab.core.plan.Situation;
 import dev.trimtab.core.plan.TargetState;
 import dev.trimtab.core.records.Publication;
+import dev.trimtab.core.safety.Decider;
 import dev.trimtab.core.safety.Decision;
+import dev.trimtab.core.safety.GateDecision;
 import dev.trimtab.core.safety.RuleResult;
 import dev.trimtab.core.safety.SafetyReview;
 import dev.trimtab.core.spec.Automation;
@@ -79,7 +83,9 @@ final class Blockers {
     /** For a target that is down. Empty when nothing blocks the failover: it is in progress. */
     static Optional<Blocker> of(RoundView round, FailingShare users) {
         Blockers blockers = new Blockers(round, users.name(), users.region(), users.cdn());
-        return blockers.failover(users).map(blockers::unlessAllFail).map(blockers::practicable);
+        return blockers.failover(users)
+                .map(found -> blockers.closedGate(users).orElseGet(() -> blockers.unlessAllFail(found)))
+                .map(blockers::practicable);
     }
 
     /**
@@ -167,6 +173,27 @@ final class Blockers {
     /** The share that the planner would leave on the target. */
     private int wantedBp() {
         return name.decision().wanted().map(plan -> plan.in(region).of(target)).orElse(Shares.WHOLE);
+    }
+
+    /** The freeze or rule that keeps these users from an origin behind a closed gate. Its verdict cannot show that it would work. */
+    private Optional<Blocker> closedGate(FailingShare users) {
+        boolean closed = name.spec().targets().stream()
+                .anyMatch(one -> round.gates().get(one.cdn()) instanceof OriginGate.Closed);
+        if (!closed || !ours() || observes() || wantedBp() < users.plannedBp()) {
+            return Optional.empty();
+        }
+        Situation situation = name.situation(round);
+        GateDecision gates = GateDecision.of(
+                new Decider.Input(situation, name.changes(), name.context(), Optional.empty(), Optional.empty()),
+                situation);
+        return gates.whyClosed()
+                .filter(any -> gates.ifOpen().wanted().orElseThrow().in(region).of(target) < users.plannedBp())
+                .flatMap(why -> freeze().or(() -> gates.customRule()
+                        .map(rule -> new Blocker(
+                                Kind.OWN_RULE,
+                                rule.id(),
+                                Character.toUpperCase(why.charAt(0)) + why.substring(1),
+                                new Remedy.Advice(Sentence.CHANGE_CONFIGURATION.text())))));
     }
 
     /** When every other target fails, too, it would not help to lift anything, except to reach a sorry page. */
