@@ -100,6 +100,13 @@ final class Allocation {
                 .toList();
     }
 
+    /** The same within each group. */
+    static List<List<CdnId>> withLastInEach(List<List<CdnId>> groups, Predicate<CdnId> last) {
+        return groups.stream()
+                .flatMap(group -> withLast(List.of(group), last).stream())
+                .toList();
+    }
+
     /** The same shares, to be continued up to another part of the limits. */
     Allocation with(CapacityLimits.Use other) {
         return new Allocation(situation, limits, other, shares);
@@ -171,11 +178,15 @@ final class Allocation {
     List<Users> failOver(List<Users> all, Function<Target, List<List<CdnId>>> others) {
         Map<Priority, List<Users>> byPriority = all.stream()
                 .collect(Collectors.groupingBy(users -> priority(users, all), TreeMap::new, Collectors.toList()));
-        if (byPriority.size() < 2
-                || with(use).moveWithRoom(withoutSorryPages(all), others).isEmpty()) {
-            return moveWithRoom(all, others);
+        List<Users> served = withoutSorryPages(all);
+        if (byPriority.size() < 2 || with(use).moveWithRoom(served, others).isEmpty()) {
+            List<Users> left = moveWithRoom(served, others);
+            if (served.equals(all)) {
+                return left;
+            }
+        } else {
+            byPriority.values().forEach(together -> moveWithRoom(withoutSorryPages(together), others));
         }
-        byPriority.values().forEach(together -> moveWithRoom(withoutSorryPages(together), others));
         // Those who moved last may have freed room. Only the users who are left then get a sorry page.
         return moveWithRoom(stillThere(all), others);
     }
@@ -290,24 +301,29 @@ final class Allocation {
     }
 
     /**
-     * Moves users whom the origin keeps on dead edges, within {@link CapacityLimits#duringOutage}.
+     * Moves users whom the origin keeps on dead edges or a sorry page, within {@link CapacityLimits#duringOutage}.
      * Returns those who stay.
      */
-    List<Users> moveOffDeadEdges(List<Users> waiting) {
+    List<Users> moveWithHeadroom(List<Users> waiting) {
         if (!fillsOrigin()) {
             return waiting;
         }
         Allocation more = new Allocation(situation, limits.duringOutage(), use, shares);
         more.move(waiting.stream()
-                .filter(users -> users.source(situation).unhealthyEdge())
-                .map(this::toWarmEdges)
+                .filter(users -> users.source(situation).unhealthyEdge() || situation.sorryPageOutlastsOutage())
+                .map(this::toBestCaches)
                 .toList());
         shares.putAll(more.shares);
         return stillThere(waiting);
     }
 
-    /** Where a cache, or a better one, has yet to warm up, waiting makes room without the headroom. */
-    private Users toWarmEdges(Users users) {
+    Users toEdges(Users users) {
+        return users.toward(without(
+                users.to(), cdn -> !situation.target(users.region(), cdn).edge()));
+    }
+
+    /** Where a cache, or a better one, has yet to warm up, waiting makes room without the headroom. In a long outage, that is too slow. */
+    private Users toBestCaches(Users users) {
         List<Target> cold = users.to().stream()
                 .flatMap(List::stream)
                 .map(cdn -> situation.target(users.region(), cdn))
@@ -315,7 +331,8 @@ final class Allocation {
                 .toList();
         return users.toward(without(users.to(), cdn -> {
             Target to = situation.target(users.region(), cdn);
-            return !to.warmEdge() || cold.stream().anyMatch(other -> other.cachesBetterThan(to));
+            boolean ready = users.source(situation).longDead() ? to.edge() : to.warmEdge();
+            return !ready || cold.stream().anyMatch(other -> other.cachesBetterThan(to));
         }));
     }
 
@@ -332,9 +349,7 @@ final class Allocation {
                     Target to = situation.target(from.region(), cdn);
                     return !to.cachesBetterThan(from)
                             || !to.warmEdge()
-                            || situation.regions().stream()
-                                    .anyMatch(region ->
-                                            situation.target(region, cdn).leaving());
+                            || to.inAllRegions().anyMatch(Target::leaving);
                 })));
     }
 
@@ -426,9 +441,23 @@ final class Allocation {
                 move(users.region(), users.from(), cdn, stay);
                 left -= stay;
             }
-            divide(left, users.region(), users.to().getFirst())
+            divideExcess(left, users.region(), users.to().getFirst())
                     .forEach((cdn, bp) -> move(users.region(), users.from(), cdn, bp));
         }
+    }
+
+    /** Where all edges are full, each exceeds its capacity by the same factor. By weight, the smallest could get the whole excess. */
+    private SortedMap<CdnId, Integer> divideExcess(int users, RegionId region, List<CdnId> targets) {
+        Map<CdnId, Long> capacities = new HashMap<>();
+        stopping(region)
+                .filter(limit -> !limit.origin() && targets.contains(limit.cdn()))
+                .forEach(limit -> capacities.merge(
+                        limit.cdn(),
+                        Math.max(1, Math.round(limit.limitBp() / limit.cost(region, limit.cdn()))),
+                        Math::min));
+        return situation.oneAnswer() || capacities.size() < targets.size()
+                ? divide(users, region, targets)
+                : Shares.apportion(users, capacities);
     }
 
     /** Users on their way to one group of targets after the other. */

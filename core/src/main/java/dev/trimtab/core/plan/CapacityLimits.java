@@ -177,24 +177,34 @@ public final class CapacityLimits {
 
     /**
      * For users who would have to stay on an UNHEALTHY edge. It usually sends few misses until it recovers, so they may use the
-     * headroom. All other load stays within the limit.
+     * headroom. In a long outage, they need to fit there only once the caches are warm. All other load stays within the limit, unless
+     * that would keep users on a sorry page after the outage.
      */
     public CapacityLimits duringOutage() {
         CapacityLimits outage = new CapacityLimits(this, tolerated);
         outage.limits.removeIf(Limit::origin);
         for (Limit limit : ofOrigins()) {
-            TreeMap<RegionId, SortedMap<CdnId, Double>> present = new TreeMap<>();
-            limit.cost().forEach((region, all) -> {
-                TreeMap<CdnId, Double> working = new TreeMap<>(all);
-                working.keySet().removeIf(cdn -> situation.target(region, cdn).unhealthyEdge());
-                present.put(region, working);
-            });
-            outage.limits.add(new Limit(limit.cdn(), limit.what(), true, present, limit.limitBp()));
-            if (!present.equals(limit.cost())) {
-                outage.limits.add(new Limit(limit.cdn(), limit.what(), true, limit.cost(), withHeadroom(limit)));
+            if (!situation.sorryPageOutlastsOutage()) {
+                outage.limits.add(withoutMisses(limit, Target::unhealthyEdge, limit.limitBp()));
             }
+            outage.limits.add(withoutMisses(limit, Target::longDead, withHeadroom(limit)));
+        }
+        if (situation.allTargets().stream().anyMatch(Target::longDead)) {
+            whenWarm(situation)
+                    .ofOrigins()
+                    .forEach(warm -> outage.limits.add(withoutMisses(warm, none -> false, withHeadroom(warm))));
         }
         return outage;
+    }
+
+    private Limit withoutMisses(Limit origin, Predicate<Target> uncounted, double limitBp) {
+        TreeMap<RegionId, SortedMap<CdnId, Double>> cost = new TreeMap<>();
+        origin.cost().forEach((region, all) -> {
+            TreeMap<CdnId, Double> counted = new TreeMap<>(all);
+            counted.keySet().removeIf(cdn -> uncounted.test(situation.target(region, cdn)));
+            cost.put(region, counted);
+        });
+        return new Limit(origin.cdn(), origin.what(), true, cost, limitBp);
     }
 
     /** With the limits of safety rules, see {@link SafetyRuleSpec#shortens}. */

@@ -24,7 +24,7 @@ record Destinations(Situation situation, RegionId region, Planner.Refused refuse
         RESTED,
         /** The same during its hold-down. */
         RECOVERED,
-        /** An edge that is DEGRADED without proven errors of its own, such as a slow one. */
+        /** An edge that is DEGRADED or UNKNOWN without proven errors of its own, such as a slow one. */
         WITHOUT_ERRORS,
         /** A healthy edge whose contract ends tomorrow. */
         ENDING,
@@ -71,6 +71,14 @@ record Destinations(Situation situation, RegionId region, Planner.Refused refuse
             }
         });
         return groups;
+    }
+
+    /** A target with errors gets only those who fit on none of its equals, even if only one network or a signal shows them. */
+    List<List<CdnId>> faultlessFirst(List<List<CdnId>> groups) {
+        return Allocation.withLastInEach(
+                groups,
+                cdn -> target(cdn).showsErrors()
+                        || SignalGate.errors(target(cdn)).isPresent());
     }
 
     /** Whatever its own rank is, a target comes after the edges that fail far less. A first plan keeps to the weights. */
@@ -136,7 +144,9 @@ record Destinations(Situation situation, RegionId region, Planner.Refused refuse
         if (edge.healthy()) {
             return edge.rested() ? Rank.RESTED : Rank.RECOVERED;
         }
-        return edge.returns().withoutErrors() ? Rank.WITHOUT_ERRORS : Rank.DOUBTFUL;
+        boolean workedWhenLastSeen = edge.is(Verdict.State.UNKNOWN)
+                && (edge.returning() || !edge.remembered().afterFault());
+        return workedWhenLastSeen || edge.returns().withoutErrors() ? Rank.WITHOUT_ERRORS : Rank.DOUBTFUL;
     }
 
     private Target target(CdnId cdn) {

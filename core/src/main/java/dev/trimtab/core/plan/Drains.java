@@ -2,7 +2,9 @@ package dev.trimtab.core.plan;
 
 import dev.trimtab.core.health.Verdict;
 import dev.trimtab.core.intervention.Intervention;
+import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.RegionId;
+import java.util.List;
 import java.util.Optional;
 
 /** Where the users of drained targets go in one region. A drain needs no quorum, but sends nobody to a target that is known to fail. */
@@ -15,14 +17,19 @@ record Drains(Situation situation, RegionId region, Planner.Refused refused) imp
                 .flatMap(drain -> Departure.of(
                         from,
                         from.heldBp(),
-                        destinations()
-                                .ranked(to -> !to.sorryPage()
-                                        && !worseForDrained(to, from)
-                                        && !awaitsVerdict(drain, from, to)
-                                        && (drain.overridesLiveEdge() || !bringsManyErrors(from, to))
-                                        && !badDetour(from, to)),
+                        takers(drain, from),
                         () -> Optional.of(from + " is drained, but keeps " + from.shareInWords(from.heldBp())
                                 + ": no other target may take users")));
+    }
+
+    private List<List<CdnId>> takers(Intervention.Drain drain, Target from) {
+        List<List<CdnId>> groups = destinations()
+                .ranked(to -> !to.sorryPage()
+                        && !worseForDrained(to, from)
+                        && !awaitsVerdict(drain, from, to)
+                        && (drain.overridesLiveEdge() || !bringsManyErrors(from, to))
+                        && !badDetour(from, to));
+        return destinations().faultlessFirst(groups);
     }
 
     /** Whether users would go from a working target to one with many errors. The drain would keep them there when it is UNHEALTHY again. */

@@ -143,8 +143,13 @@ record Failovers(Situation situation, RegionId region, Planner.Refused refused) 
         return Departure.of(
                 from,
                 from.heldBp(),
-                reports.isPresent() ? List.of() : to,
+                reports.isPresent() ? List.of() : inFinalOrder(to),
                 () -> Optional.of(keeps + reports.orElseGet(() -> whyStay(from, awaited))));
+    }
+
+    /** With one answer, a few errors decide between equal targets, because no partial move corrects the choice later. */
+    private List<List<CdnId>> inFinalOrder(List<List<CdnId>> groups) {
+        return situation.oneAnswer() ? destinations().faultlessFirst(groups) : groups;
     }
 
     /** Whether it is an edge, and no other target works. */
@@ -243,7 +248,9 @@ record Failovers(Situation situation, RegionId region, Planner.Refused refused) 
      * works.
      */
     private Optional<Instant> waitsForOthers(Target failing) {
-        Instant lasts = failing.verdict().since().plus(situation.name().ttl());
+        Instant lasts = TargetComparison.intermittentForMinutes(failing.verdict())
+                ? situation.now()
+                : failing.verdict().since().plus(situation.name().ttl());
         return targets()
                 .filter(other -> other.edge() && other.usable() && !other.drained())
                 .map(other -> {

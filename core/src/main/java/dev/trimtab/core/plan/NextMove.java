@@ -33,6 +33,9 @@ public final class NextMove {
             if (target.is(Verdict.State.UNKNOWN)) {
                 next.add(target.verdict().since(), ReturnConditions.GAP_MAX);
             }
+            if (!target.in() && target.usable()) {
+                next.add(target.returns().networkWaitEnds(), Duration.ZERO);
+            }
             target.returns().awaitsProbesUntil().ifPresent(until -> next.add(until, Duration.ZERO));
         }
         situation.targetStates().byRegionAndCdn().values().forEach(next::addWaits);
@@ -61,7 +64,7 @@ public final class NextMove {
     }
 
     private static boolean numbersDecideNothing(Target target) {
-        return target.leaving()
+        return (target.leaving() || target.sorryPage())
                 ? target.heldBp() == 0
                 : target.in() && target.healthy() && !TargetComparison.hasErrors(target.verdict());
     }

@@ -3,16 +3,13 @@ package dev.trimtab.core.plan;
 import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.spec.FailbackSpec;
-import java.time.Duration;
 import java.util.List;
 import java.util.function.Predicate;
 
 /** Where users of a full target may go in one region: because it is overloaded, or to make room for others. */
 record Overflow(Situation situation, RegionId region, Planner.Refused refused) {
 
-    /** After this, users move to a CDN with errors to make room. A shorter outage is not worth it: they stay there until their return. */
-    private static final Duration LONG_OUTAGE = Duration.ofMinutes(5);
-
+    /** Users who make room stay with these errors until their return. A short outage is not worth that. */
     private static final double FAILURES_MAX_IN_LONG_OUTAGE = 0.25;
 
     /** Which of the edges that users have left may take users of a full target. */
@@ -40,7 +37,8 @@ record Overflow(Situation situation, RegionId region, Planner.Refused refused) {
                 recovered == Recovered.IF_APPROVED || situation.failback().mode() != FailbackSpec.Mode.MANUAL;
         double tolerated = toleratedFailureRatio(recovered);
         Predicate<Target> works = to -> to.healthy()
-                || (to.in() && to.edge() && to.returns().withoutErrors())
+                || ((to.in() || (to.outOnlyForGate() && to.verdict().slowOnly()))
+                        && to.returns().withoutErrors())
                 || to.returns().takesOverflowBelow(tolerated)
                 || (to.returns().slowEdge()
                         && (recovered == Recovered.ANY
@@ -52,7 +50,9 @@ record Overflow(Situation situation, RegionId region, Planner.Refused refused) {
                 && (to.rested()
                         || to.returns().reducedForLatency()
                         || (recovered != Recovered.RESTED && to.returns().worksAgain()));
-        Predicate<Target> allowed = recovered == Recovered.ANY ? this::betterThanFailing : mayComeBack.or(Target::in);
+        Predicate<Target> allowed = recovered == Recovered.ANY
+                ? this::betterThanFailing
+                : mayComeBack.or(Target::in).or(Target::outOnlyForGate);
         return new Destinations(situation, region, refused)
                 .ranked(
                         to -> !to.cdn().equals(full.cdn())
@@ -71,8 +71,7 @@ record Overflow(Situation situation, RegionId region, Planner.Refused refused) {
 
     /** Whether a CDN is down in another region, and may fail as often here. With intermittent errors, the verdicts differ by chance. */
     private boolean sharesFaultOfOtherRegion(Target to) {
-        return situation.regions().stream()
-                .map(other -> situation.target(other, to.cdn()))
+        return to.inAllRegions()
                 .anyMatch(there -> there.unhealthy() && TargetComparison.mayShareFault(there.verdict(), to.verdict()));
     }
 
@@ -81,15 +80,11 @@ record Overflow(Situation situation, RegionId region, Planner.Refused refused) {
         return switch (recovered) {
             case RESTED -> 0;
             case ALLOWED, IF_APPROVED -> TargetComparison.FEW;
-            case ANY -> inLongOutage() ? FAILURES_MAX_IN_LONG_OUTAGE : TargetComparison.FEW;
+            case ANY ->
+                situation.allTargets().stream().anyMatch(Target::longDead)
+                        ? FAILURES_MAX_IN_LONG_OUTAGE
+                        : TargetComparison.FEW;
         };
-    }
-
-    private boolean inLongOutage() {
-        return situation.allTargets().stream()
-                .anyMatch(dead -> dead.edge()
-                        && dead.servesNothing()
-                        && situation.reached(dead.verdict().since().plus(LONG_OUTAGE)));
     }
 
     /** Whether users of the failing targets could go there directly. They must not reach it through a full target without proof. */

@@ -158,7 +158,7 @@ record PartialMoves(Situation situation, RegionId region, Planner.Refused refuse
         if (targets().anyMatch(other -> other.leaving() && other.heldBp() > 0)) {
             return Optional.of("users of a failing or drained target move first");
         }
-        boolean waits = situation.justReturned()
+        boolean waits = situation.returnPauseEnds().isPresent()
                 || situation.allTargets().stream().anyMatch(to -> to.returns().stepsNow());
         return waits ? Optional.of("it waits for the next step of a return") : Optional.empty();
     }
@@ -256,7 +256,7 @@ record PartialMoves(Situation situation, RegionId region, Planner.Refused refuse
     private boolean joins(Target from) {
         return from.is(Verdict.State.DEGRADED)
                 && anyAlternative(from, TargetComparison::likelyGain)
-                && situation.regions().stream().anyMatch(other -> gains(situation.target(other, from.cdn())));
+                && from.inAllRegions().anyMatch(this::gains);
     }
 
     private boolean anyAlternative(Target from, BiPredicate<Verdict, Verdict> better) {

@@ -5,6 +5,8 @@ import dev.trimtab.core.intervention.Intervention;
 import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.name.Shares;
 import dev.trimtab.core.spec.FailureClass;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -20,6 +22,11 @@ public final class PlanReasons {
     public static final String ONE_ANSWER = "; a provider without weights gives all users to the pin's largest share";
 
     private PlanReasons() {}
+
+    /** The end of a wait, as part of a sentence. */
+    static String until(Instant end) {
+        return " until " + end.truncatedTo(ChronoUnit.SECONDS);
+    }
 
     /**
      * The same plan with its reasons.
@@ -71,7 +78,10 @@ public final class PlanReasons {
                 .filter(target -> target.heldBp() > 0 && target.failsPartly())
                 .forEach(target -> reasons.computeIfAbsent(target.region(), added -> new ArrayList<>())
                         .add(target + " is degraded and keeps " + target.shareInWords(target.heldBp())
-                                + ": no other CDN that may take users now is much better"));
+                                + ": no other CDN that may take users now is much better"
+                                + (situation.oneAnswer()
+                                        ? " (a provider holds one answer, so it must fail 20 points less)"
+                                        : "")));
         return reasons;
     }
 
@@ -123,7 +133,11 @@ public final class PlanReasons {
                             ? ", but gets users as a last resort: every other edge has failed since"
                             : ""));
         }
-        boolean full = target.heldBp() > 0 && target.heldBp() >= target.configuredBp();
+        // While others are away, a return goes beyond the configured share.
+        boolean full = !target.returning()
+                && target.heldBp() > 0
+                && target.heldBp() >= target.configuredBp()
+                && (target.weight() == 0 || !target.situation().anyStandsIn(target.region()));
         return full || target.unhealthy() ? Optional.empty() : target.returns().missing();
     }
 }

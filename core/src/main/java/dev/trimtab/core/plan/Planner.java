@@ -7,6 +7,7 @@ import dev.trimtab.core.name.Shares;
 import dev.trimtab.core.spec.Automation;
 import dev.trimtab.core.spec.SafetyRuleSpec;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -325,19 +326,19 @@ public final class Planner {
                     default -> allocation.move(leaving);
                 });
         boolean asks = situation.name().automation() == Automation.RECOMMEND;
-        if (!situation.oneAnswer()
-                && !left.isEmpty()
-                && base.moved(allocation.plan()) < (asks ? Goals.MORE_BP : MOVE_MIN_BP)) {
+        boolean limited = !situation.oneAnswer() && !left.isEmpty();
+        boolean stuck = limited && base.moved(allocation.plan()) < (asks ? Goals.MORE_BP : MOVE_MIN_BP);
+        if (stuck) {
             Optional<Proposal> warming = new CacheWarming(situation, room, base, left).propose(why, this::note);
             if (warming.isPresent()) {
                 noteRelief(why, leaving, warming.get().plan());
                 return warming;
             }
-            if (why == Why.FAILOVER) {
-                left = allocation.moveOffDeadEdges(left);
-            }
         }
-        Plan plan = asks ? forApproval(base, allocation.plan(), leaving, left) : allocation.plan();
+        if (why == Why.FAILOVER && limited && (stuck || warmsUpInLongOutage(left))) {
+            left = allocation.moveWithHeadroom(left);
+        }
+        Plan plan = asks ? forApproval(base, allocation, leaving, left) : allocation.plan();
         noteRelief(why, leaving, plan);
         situation.regions().stream()
                 .filter(region ->
@@ -352,7 +353,8 @@ public final class Planner {
             }
             Target from = users.source(situation);
             int moved = base.in(region).movedTo(allocation.shares(region));
-            boolean waits = tooSmall(why, from, moved, allocation);
+            Optional<String> wait = partWaits(why, from, moved, allocation);
+            boolean waits = wait.isPresent();
             note(
                     region,
                     from + " keeps " + from.shareInWords(from.shareIn(waits ? base : plan))
@@ -360,13 +362,21 @@ public final class Planner {
                                     ? ": no other target may take more ("
                                     : ": no other target has capacity for it (")
                             + allocation.fullIn(region) + ")"
-                            + (waits && moved > 0 ? ", and a part waits for a later DNS change" : ""));
+                            + wait.filter(any -> moved >= MOVE_MIN_BP)
+                                    .map(text -> ", and the next part waits" + text)
+                                    .orElse(""));
             NewOutage.roomAwaited(from).ifPresent(text -> note(region, text));
             if (waits) {
                 early.add(region);
             }
         }
         return Proposal.of(situation, why, base, plan, false).map(moves -> moves.withEarly(early));
+    }
+
+    private boolean warmsUpInLongOutage(List<Allocation.Users> waiting) {
+        return waiting.stream()
+                .anyMatch(users -> users.source(situation).longDead()
+                        && situation.targets(users.region()).anyMatch(Target::warmsUp));
     }
 
     /** The limits for partial moves. They get no room that a failover waits for. */
@@ -419,13 +429,15 @@ public final class Planner {
         }
     }
 
-    /** Moves that a limit shortens go in whole parts. In regions with room for all who leave, all of them go. */
-    private Plan forApproval(Plan base, Plan plan, List<Allocation.Users> leaving, List<Allocation.Users> left) {
+    /** Moves that a changing limit shortens go in whole parts. In regions with room for all who leave, all of them go. */
+    private Plan forApproval(
+            Plan base, Allocation allocation, List<Allocation.Users> leaving, List<Allocation.Users> left) {
+        Plan plan = allocation.plan();
         List<RegionId> limited = left.stream()
                 .filter(users -> !users.to().isEmpty())
                 .map(Allocation.Users::region)
                 .toList();
-        if (limited.isEmpty()) {
+        if (limited.stream().noneMatch(allocation::roomMayGrow)) {
             return plan;
         }
         TreeMap<RegionId, Shares> shares = new TreeMap<>(base.shares());
@@ -448,24 +460,25 @@ public final class Planner {
         }
         List<Allocation.Users> stay = new ArrayList<>();
         for (Allocation.Users users : left) {
-            List<List<CdnId>> edges = Allocation.without(
-                    users.to(), cdn -> !situation.target(users.region(), cdn).edge());
+            Allocation.Users toEdges = allocation.toEdges(users);
             boolean mustLeave = why == Why.FAILOVER
                     || (why == Why.OPERATOR && users.source(situation).unhealthy());
-            if (edges.isEmpty() || !mustLeave) {
+            if (toEdges.to().isEmpty() || !mustLeave) {
                 stay.add(users);
             } else {
-                allocation.force(List.of(users.toward(edges)), new TreeMap<>());
+                allocation.force(List.of(toEdges), new TreeMap<>());
             }
         }
         return stay;
     }
 
-    /** Whether a part of a move waits for more room, so that a move that a limit shortens needs few writes. */
-    private boolean tooSmall(Why why, Target from, int movedBp, Allocation allocation) {
-        if (why == Why.RELIEF && from.returns().reducedForLatency()) {
-            // Otherwise these users would go back and forth with every small change of demand.
-            return movedBp < situation.failback().stepMaxBp();
+    /** What a part of a move waits for, so that a move that a limit shortens needs few writes. Empty when it goes now. */
+    private Optional<String> partWaits(Why why, Target from, int movedBp, Allocation allocation) {
+        // Otherwise users of a slow CDN would go back and forth with every small change of demand.
+        boolean forLatency = why == Why.RELIEF && from.returns().reducedForLatency();
+        int leastBp = forLatency ? situation.failback().stepMaxBp() : MOVE_MIN_BP;
+        if (movedBp < leastBp) {
+            return Optional.of(" for room for " + Shares.percent(leastBp));
         }
         // A write before this fault was no part of its failover.
         boolean newFault = from.unhealthy()
@@ -477,10 +490,12 @@ public final class Planner {
                 || (from.state() instanceof TargetState.Out && !newFault)
                 || from.state() instanceof TargetState.Drained;
         // A small part of a drain also waits after a step of a return, because each step may free a little room.
-        boolean pauses = (why == Why.OPERATOR && movedBp < Goals.MORE_BP)
-                ? situation.changedLately()
-                : situation.changedWithin(movedBp < LARGE_BP ? Situation.MORE_AFTER : LARGE_AFTER, why);
-        return movedBp < MOVE_MIN_BP || (continues && pauses && allocation.roomMayGrow(from.region()));
+        Optional<Instant> pauseEnds = (why == Why.OPERATOR && movedBp < Goals.MORE_BP)
+                ? situation.changeIsNewUntil()
+                : situation.nextPartAt(movedBp < LARGE_BP ? Situation.MORE_AFTER : LARGE_AFTER, why);
+        return pauseEnds
+                .filter(any -> continues && !forLatency && allocation.roomMayGrow(from.region()))
+                .map(PlanReasons::until);
     }
 
     // ---- operators

@@ -1,5 +1,7 @@
 package dev.trimtab.core.plan;
 
+import static dev.trimtab.core.plan.PlanReasons.until;
+
 import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.name.Shares;
@@ -10,6 +12,7 @@ import dev.trimtab.core.plan.Planner.Refused;
 import dev.trimtab.core.spec.FailbackSpec;
 import dev.trimtab.core.spec.SafetyRuleSpec;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -62,9 +65,7 @@ final class Rebalancing {
         }
         boolean returning = returning();
         ToIntFunction<Target> most =
-                to -> refused.refuses(to) || returning || pausesAfterReturn(to) || hasRoomFromFailover(to)
-                        ? 0
-                        : goals.mayGain(to);
+                to -> refused.refuses(to) || returning || pause(to).isPresent() ? 0 : goals.mayGain(to);
         List<CapacityLimits.Limit> exceeded = limits.exceeded(same);
         // The usual case during an outage. It needs no goal, which is the costliest part of a decision.
         if (exceeded.isEmpty()
@@ -96,10 +97,9 @@ final class Rebalancing {
                 || !situation.signals().equals(LoadSignals.NONE);
         List<CapacityLimits.Limit> fullEdges =
                 exceeded.stream().filter(limit -> !limit.origin()).toList();
-        Predicate<Plan> worthAWrite = plan -> !(limited && situation.changedWithin(Situation.MORE_AFTER, Why.REBALANCE))
-                && (excess(fullEdges, same) - excess(fullEdges, plan) >= OVERLOAD_MIN
-                        || same.shares().keySet().stream()
-                                .anyMatch(region -> !small(region, same.in(region), plan.in(region), limited)));
+        Predicate<Plan> worthAWrite = plan -> excess(fullEdges, same) - excess(fullEdges, plan) >= OVERLOAD_MIN
+                || same.shares().keySet().stream()
+                        .anyMatch(region -> !small(region, same.in(region), plan.in(region), limited));
         Plan allowed = withoutOverload(refused, weighted, Recovered.ALLOWED);
         Plan offered = failback.mode() == FailbackSpec.Mode.MANUAL
                 ? inWholeParts(same, withoutOverload(refused, weighted, Recovered.IF_APPROVED))
@@ -107,11 +107,28 @@ final class Rebalancing {
         boolean asks = !worthAWrite.test(allowed) && worthAWrite.test(offered);
         Plan plan = asks ? offered : allowed;
         noteWaits(plan);
+        noteFullTargets(exceeded, plan, asks);
+        if (!worthAWrite.test(plan)) {
+            return warming(refused, plan);
+        }
+        Optional<Instant> nextPart =
+                situation.nextPartAt(Situation.MORE_AFTER, Why.REBALANCE).filter(any -> limited);
+        if (nextPart.isPresent()) {
+            situation.regions().stream()
+                    .filter(region -> !plan.in(region).equals(same.in(region)))
+                    .forEach(region -> notes.accept(region, "the next rebalancing waits" + until(nextPart.get())));
+            return warming(refused, allowed);
+        }
+        noteGainsByWeight(weighted, plan);
+        return Proposal.of(situation, Why.REBALANCE, same, plan, asks);
+    }
+
+    private void noteFullTargets(List<CapacityLimits.Limit> exceeded, Plan plan, boolean asks) {
+        Plan same = situation.published();
         for (CapacityLimits.Limit limit : exceeded) {
             for (RegionId region : limit.regions()) {
                 Target full = situation.target(region, limit.cdn());
-                boolean overloaded = !limit.origin()
-                        && !limit.allows(same)
+                boolean overloaded = limit.direct(same) > limit.limitBp() + CapacityLimits.ROUNDING_BP
                         && full.heldBp() > 0
                         && !full.leaving()
                         && !situation.pinned(region);
@@ -127,11 +144,6 @@ final class Rebalancing {
                 }
             }
         }
-        if (!worthAWrite.test(plan)) {
-            return warming(refused, plan);
-        }
-        noteGainsByWeight(weighted, plan);
-        return Proposal.of(situation, Why.REBALANCE, same, plan, asks);
     }
 
     /** While a target is away, its state would otherwise be the only reason for a move between the others. */
@@ -166,22 +178,33 @@ final class Rebalancing {
                 .orElse(exact);
     }
 
-    /** What the last step of a return left over waits like another step, if the CDN has recovered only recently. */
-    private boolean pausesAfterReturn(Target to) {
-        return !situation.reached(to.verdict().sameUseSince().plus(failback.holdDownMax()))
-                && !situation.anyStandsIn(to.region())
-                && situation.justReturned();
+    /** Why a target gets no more users for a few minutes. */
+    private Optional<String> pause(Target to) {
+        return pauseAfterReturn(to)
+                .map(end -> "the pause after a step of a return lasts" + until(end))
+                .or(() -> pauseAfterFailover(to)
+                        .map(end -> "it has failed in another region, so its room stays free" + until(end)));
     }
 
-    /** Whether a limited CDN has just been left in another region. Its room is not refilled at once, because the outage may spread. */
-    private boolean hasRoomFromFailover(Target to) {
-        return to.edge()
-                && !limits.of(to).isEmpty()
-                && situation.regions().stream()
-                        .map(region -> situation.target(region, to.cdn()))
-                        .anyMatch(there -> there.unhealthy()
-                                && there.state() instanceof TargetState.Out out
-                                && !situation.reached(out.since().plus(Situation.MORE_AFTER)));
+    /** What the last step of a return left over waits like another step, if the CDN has recovered only recently. */
+    private Optional<Instant> pauseAfterReturn(Target to) {
+        return situation
+                .returnPauseEnds()
+                .filter(any -> !situation.reached(to.verdict().sameUseSince().plus(failback.holdDownMax()))
+                        && !situation.anyStandsIn(to.region()));
+    }
+
+    /** The room of a limited CDN that users have just left in another region is not refilled at once, because the outage may spread. */
+    private Optional<Instant> pauseAfterFailover(Target to) {
+        if (!to.edge() || limits.of(to).isEmpty()) {
+            return Optional.empty();
+        }
+        return to.inAllRegions()
+                .flatMap(there -> there.unhealthy() && there.state() instanceof TargetState.Out out
+                        ? Stream.of(out.since().plus(Situation.MORE_AFTER))
+                        : Stream.empty())
+                .filter(end -> !situation.reached(end))
+                .max(Instant::compareTo);
     }
 
     /** Notes the targets in use that their health or their signals keep from getting more users. */
@@ -191,10 +214,7 @@ final class Rebalancing {
                 .filter(to -> to.in() && to.usable() && to.shareIn(next) <= to.heldBp())
                 .forEach(to -> (to.healthy()
                                 ? goals.signal(to)
-                                        .or(() -> Optional.of("a return has just taken a step")
-                                                .filter(any -> pausesAfterReturn(to) && !returning()))
-                                        .or(() -> Optional.of("it failed in another region less than 2 min ago")
-                                                .filter(any -> hasRoomFromFailover(to)))
+                                        .or(() -> pause(to).filter(any -> !returning()))
                                         .or(() -> NewOutage.missingProof(to))
                                 : Optional.of("it is degraded: " + to.verdict().reason()))
                         .filter(why -> to.shareIn(goals.shares().plan()) > to.heldBp() + Goals.ROUNDING_BP)
@@ -294,9 +314,7 @@ final class Rebalancing {
             Target to = situation.target(region, cdn);
             return to.returning() && to.remembered().afterFault();
         };
-        return groups.stream()
-                .flatMap(group -> Allocation.withLast(List.of(group), returns).stream())
-                .toList();
+        return Allocation.withLastInEach(groups, returns);
     }
 
     /** Whether a target takes users only of one that is above its limit, not of one that is in its reserve. */
@@ -305,6 +323,7 @@ final class Rebalancing {
                 || !to.rested()
                 || (!to.in() && !to.returns().open())
                 || (to.failsPartly() && !to.returns().withoutErrors())
+                || to.inAllRegions().anyMatch(there -> there.state() instanceof TargetState.Eased && !there.rested())
                 || SignalGate.holds(to).isPresent();
     }
 

@@ -109,23 +109,22 @@ record RemovedCdns(Situation situation, CapacityLimits limits, BiConsumer<Region
 
     /** Such an address would hold the write of the whole plan, see {@code UnverifiedTargets}. */
     private boolean newAndFailing(Target to) {
-        List<Target> everywhere = situation.regions().stream()
-                .map(region -> situation.target(region, to.cdn()))
-                .toList();
+        List<Target> everywhere = to.inAllRegions().toList();
         boolean worksNowhere = everywhere.stream().noneMatch(Target::usable)
                 && everywhere.stream().anyMatch(one -> one.verdict().state().fails());
         return (to.unhealthy() || worksNowhere) && everywhere.stream().allMatch(one -> one.heldBp() == 0);
     }
 
     /**
-     * The targets known to work, first those after their hold-down, and a sorry page if no edge does. Empty when all of them fail or
+     * The targets known to work, first CDNs after their hold-down, and a sorry page if no edge does. Empty when all of them fail or
      * are drained.
      */
     private List<List<CdnId>> ranked(RegionId region, Refused refused) {
         Destinations order = new Destinations(situation, region, refused);
         Predicate<Target> works = to -> !to.sorryPage() && to.usable();
-        List<List<CdnId>> to = new ArrayList<>(order.ranked(works.and(Target::rested)));
-        to.addAll(order.ranked(works.and(other -> !other.rested())));
+        Predicate<Target> first = to -> to.rested() && (to.edge() || to.weight() > 0);
+        List<List<CdnId>> to = new ArrayList<>(order.ranked(works.and(first)));
+        to.addAll(order.ranked(works.and(first.negate())));
         if (to.isEmpty()) {
             to.addAll(order.ranked(other -> !other.sorryPage() && !other.unhealthy() && !other.mayStillFail()));
         }
@@ -180,7 +179,7 @@ record RemovedCdns(Situation situation, CapacityLimits limits, BiConsumer<Region
                 .filter(region -> new Destinations(situation, region, Refused.NOTHING)
                                 .ranked(mayWork)
                                 .isEmpty()
-                        || overflow(without, region))
+                        || leavesUnserved(without, region))
                 .toList();
         regions.forEach(region -> noteWait(region, "until another target works"));
         return !regions.isEmpty();
@@ -200,8 +199,9 @@ record RemovedCdns(Situation situation, CapacityLimits limits, BiConsumer<Region
         return lack;
     }
 
+    /** A sorry page does not count as room. */
     private boolean overloads(Plan without) {
-        return limits.overloads(situation.published(), without);
+        return limits.overloads(situation.published(), without) || toSorryPage(without);
     }
 
     private boolean toSorryPage(Plan without) {
@@ -212,7 +212,8 @@ record RemovedCdns(Situation situation, CapacityLimits limits, BiConsumer<Region
         situation.regions().forEach(region -> noteWait(region, "until the others have capacity for it"));
     }
 
-    private boolean overflow(Plan without, RegionId region) {
+    /** Whether some users would get a CDN that was last seen failing. */
+    private boolean leavesUnserved(Plan without, RegionId region) {
         return situation.targets(region).anyMatch(to -> to.mayStillFail() && to.shareIn(without) > to.heldBp());
     }
 
@@ -221,12 +222,12 @@ record RemovedCdns(Situation situation, CapacityLimits limits, BiConsumer<Region
         Plan same = situation.published();
         Plan without = emptied(refused);
         // If a rule holds their best move, they are better off where they are.
-        if ((!refused.equals(Refused.NOTHING) && (toSorryPage(without) || overloads(without)))
+        if ((!refused.equals(Refused.NOTHING) && overloads(without))
                 || awaitVerdict()
-                || situation.regions().stream().anyMatch(region -> overflow(without, region))) {
+                || situation.regions().stream().anyMatch(region -> leavesUnserved(without, region))) {
             return Optional.empty();
         }
-        boolean fits = limits.fit(same, without, situation.use()).part() == 1;
+        boolean fits = limits.fit(same, without, situation.use()).part() == 1 && !toSorryPage(without);
         if (!fits && mayFitLater(without)) {
             noteWaitForCapacity();
             return Optional.empty();

@@ -1,7 +1,11 @@
 package dev.trimtab.core.plan;
 
+import static dev.trimtab.core.plan.PlanReasons.until;
+
 import dev.trimtab.core.health.Evidence;
+import dev.trimtab.core.health.HealthState;
 import dev.trimtab.core.health.Verdict;
+import dev.trimtab.core.health.Vote;
 import dev.trimtab.core.intervention.Intervention;
 import dev.trimtab.core.name.Network;
 import dev.trimtab.core.name.RegionId;
@@ -14,6 +18,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Decides when users return to a CDN that they left, and when the next step of a return follows. Users do not go back and
@@ -54,12 +59,59 @@ final class ReturnConditions {
         this.failback = situation.failback();
     }
 
+    /** Whether users left the target, and it may get more of them now. */
+    boolean mayGrow() {
+        return (target.returning() || over(target.state()))
+                && !target.ending()
+                && !situation.pinned(target.region())
+                && !target.drained()
+                && target.barred().isEmpty()
+                && waits().isEmpty();
+    }
+
+    /** Everything that holds the next step after the hold-down. The decision and its reason both come from this list. */
+    private List<String> waits() {
+        return Stream.of(
+                        waitForHealth(),
+                        awaitsProbesUntil().map(end -> "for more probes" + until(end)),
+                        doubt().map(why -> "because " + why),
+                        waitForWindow(),
+                        stepPauseEnds().filter(any -> !asksFirst()).map(end -> "for the next step" + until(end)),
+                        othersBeginAt().map(end -> "for other regions" + until(end)),
+                        reliefPauseEnds().map(end -> "for a partial move" + until(end)))
+                .flatMap(Optional::stream)
+                .toList();
+    }
+
+    private Optional<String> waitForHealth() {
+        if (target.returning()) {
+            return works() ? Optional.empty() : Optional.of("until it is healthy and not slow" + whySlow());
+        }
+        return slow()
+                ? Optional.of(String.format(
+                        Locale.ROOT,
+                        "because it is slow: %.1f times its usual latency, limit %.1f",
+                        target.verdict().evidence().latencyFactor(),
+                        TargetComparison.LATENCY_LIMIT))
+                : Optional.empty();
+    }
+
+    private Optional<String> waitForWindow() {
+        return failback.window()
+                .filter(window -> !window.openAt(situation.now()))
+                .map(window -> "for the failback window, which opens at " + window.opensAt(situation.now()) + " ("
+                        + window + ")");
+    }
+
     /**
-     * Whether the pause since the last step of a return has passed. All regions and CDNs share it, so one write has all
+     * The end of the pause since the last step of a return. All regions and CDNs share it, so one write has all
      * steps. With the defaults these are 12 writes an hour, which is what returns may use; partial moves count, too.
      */
-    private boolean stepDue() {
-        return !situation.usersStillMoving() && situation.allTargets().stream().noneMatch(this::pausesAfter);
+    private Optional<Instant> stepPauseEnds() {
+        Stream<Instant> steps = situation.allTargets().stream()
+                .filter(this::pausesAfter)
+                .flatMap(other -> other.returns().nextStepAt().stream());
+        return Stream.concat(situation.usersMoveUntil().stream(), steps).max(Instant::compareTo);
     }
 
     /** A partial move contains no step for other regions. They wait only if they could take the room that its next steps need. */
@@ -76,21 +128,6 @@ final class ReturnConditions {
                 .targets(region)
                 .anyMatch(from -> from.state() instanceof TargetState.Eased eased
                         && eased.steppedAt().equals(at));
-    }
-
-    /** Whether users left the target, and it may get more of them now. */
-    boolean mayGrow() {
-        return (target.returning() ? works() : over(target.state()) && !slow())
-                && awaitsProbesUntil().isEmpty()
-                && (stepDue() || asksFirst())
-                && !othersBeginSoon()
-                && !reliefUnderWay()
-                && windowOpen()
-                && !target.ending()
-                && !situation.pinned(target.region())
-                && !target.drained()
-                && target.barred().isEmpty()
-                && doubt().isEmpty();
     }
 
     /**
@@ -133,14 +170,12 @@ final class ReturnConditions {
     }
 
     /**
-     * A network in which the CDN is down for all agents, although its outage is over elsewhere: a return would send these users
+     * A network in which the CDN is down for all agents, although it works elsewhere: a return would send these users
      * to errors. The wait has an end, because the CDN may only block the agents. Users on an origin wait only if
      * another edge can take them.
      */
     private Optional<Network> stillDownIn() {
-        if (!target.remembered().afterFault()
-                || situation.reached(networkWaitEnds())
-                || (situation.originStandsIn(target.region()) && !anEdgeServesAll())) {
+        if (situation.reached(networkWaitEnds()) || (situation.originStandsIn(target.region()) && !anEdgeServesAll())) {
             return Optional.empty();
         }
         return target.downIn();
@@ -157,30 +192,44 @@ final class ReturnConditions {
                         && edge.spec().usableShareBp() == Shares.WHOLE);
     }
 
-    private Instant networkWaitEnds() {
-        return target.verdict().sameUseSince().plus(failback.holdDownMax());
+    /** Without an outage, only the first step waits: from the network's first failures, or from the end of the drain if that is earlier. */
+    Instant networkWaitEnds() {
+        if (target.remembered().afterFault()) {
+            return target.verdict().sameUseSince().plus(failback.holdDownMax());
+        }
+        Instant due = target.state().returnsAt().orElse(Instant.EPOCH);
+        return target.verdict().votes().stream()
+                .filter(vote -> vote.state() == HealthState.UNHEALTHY)
+                .map(Vote::since)
+                .max(Instant::compareTo)
+                .filter(due::isAfter)
+                .orElse(due)
+                .plus(failback.holdDownMax());
     }
 
     /**
-     * Whether another region begins its return soon. They begin in one write then. After a failure a region waits for one pause
+     * When other regions begin their return, if that is soon. They begin in one write then. After a failure a region waits for one pause
      * between steps at most, after a partial move for one hold-down: its users are well where they are.
      */
-    private boolean othersBeginSoon() {
+    private Optional<Instant> othersBeginAt() {
         Duration most = target.state() instanceof TargetState.Eased ? failback.holdDown() : failback.stepEvery();
         Instant latest = target.state().returnsAt().map(over -> over.plus(most)).orElse(Instant.MIN);
         return situation.regions().stream()
                 .filter(other -> !other.equals(target.region()))
                 .flatMap(other -> situation.target(other, target.cdn()).state().returnsAt().stream())
-                .anyMatch(at -> !situation.reached(at) && !at.isAfter(latest));
+                .filter(at -> !situation.reached(at) && !at.isAfter(latest))
+                .max(Instant::compareTo);
     }
 
-    /** Whether users are leaving a partly failing CDN in steps. A return between these steps would move the same users again. */
-    private boolean reliefUnderWay() {
+    /** The next step away from a partly failing CDN. A return between these steps would move the same users again. */
+    private Optional<Instant> reliefPauseEnds() {
         return situation
                 .probed(target.region())
-                .anyMatch(other -> other.is(Verdict.State.DEGRADED)
-                        && other.state() instanceof TargetState.Eased last
-                        && situation.justStepped(last.steppedAt()));
+                .filter(other -> other.is(Verdict.State.DEGRADED))
+                .flatMap(other -> other.state() instanceof TargetState.Eased last
+                        ? situation.pauseEnds(last.steppedAt()).stream()
+                        : Stream.empty())
+                .max(Instant::compareTo);
     }
 
     /** Whether the window for returns is open, and no freeze holds them. */
@@ -291,7 +340,8 @@ final class ReturnConditions {
 
     /**
      * Whether the CDN may take users of one that fails partly. Before its hold-down is over, it must fail less, and have
-     * {@link #workedLately} or been usable for a hold-down. A CDN with a few errors never completes one.
+     * {@link #workedLately} or been usable for a hold-down. A CDN with a few errors never completes one. Nor does a slow one, so it may also
+     * relieve a far slower one.
      */
     boolean mayRelieve(Target from) {
         Verdict verdict = target.verdict();
@@ -310,7 +360,12 @@ final class ReturnConditions {
                                 ? probedEnoughAfter(verdict.sameUseSince())
                                 : verdict.sameUseSince().plus(holdDown));
         return pastHoldDown()
-                || ((longUsable || workedLately()) && TargetComparison.likelyGain(from.verdict(), verdict));
+                || ((longUsable || workedLately()) && TargetComparison.likelyGain(from.verdict(), verdict))
+                || (longUsable
+                        && !justReduced
+                        && slowEdge()
+                        && from.verdict().slowOnly()
+                        && TargetComparison.gains(from.verdict(), verdict));
     }
 
     /**
@@ -369,11 +424,15 @@ final class ReturnConditions {
         return target.state() instanceof TargetState.Eased && slowEdge();
     }
 
-    /** Whether an edge with users has errors, but fewer than this, and may take those of a full one. With one answer, all would get them. */
+    /** Whether an edge has errors, but fewer than this, and may take those of a full one. With one answer, all would get them. */
     boolean takesOverflowBelow(double failureRatio) {
-        boolean inUse =
-                target.edge() && !target.ending() && (target.in() || target.state() instanceof TargetState.Eased);
-        return inUse
+        // With errors, it never completes a hold-down or a return.
+        boolean outageOver = !(target.state() instanceof TargetState.Out)
+                || situation.reached(target.verdict().sameUseSince().plus(WORSE_AFTER));
+        return target.edge()
+                && !target.ending()
+                && !target.drained()
+                && outageOver
                 && !situation.oneAnswer()
                 && target.failsPartly()
                 && TargetComparison.failsLessThan(failureRatio, target.verdict())
@@ -419,82 +478,50 @@ final class ReturnConditions {
 
     /** What the users who left the CDN wait for, and until when; empty when none wait. */
     Optional<String> missing() {
+        TargetState state = target.state();
         String held = Shares.percent(target.heldBp());
-        String never = target.ending() ? ", and its users do not return: " + target.endOfContract() : "";
-        return switch (target.state()) {
-            case TargetState.Out out ->
-                Optional.of(target + (target.ending() ? " is out" + never : missing(out) + missingWindow()));
-            case TargetState.Eased eased ->
-                Optional.of(target + " is reduced to " + held
-                        + (target.ending() ? never : missing(eased) + missingWindow()));
-            case TargetState.Returning returning ->
-                Optional.of(
-                        target + " returns in steps, now " + held + missingForStep() + doubtText() + missingWindow());
-            case TargetState.In in -> Optional.empty();
-            case TargetState.Drained drained -> Optional.empty();
-        };
-    }
-
-    private String missing(TargetState.Out out) {
-        Optional<Instant> at = out.returnsAt();
-        if (at.filter(situation::reached).isEmpty()) {
-            return (target.heldBp() > 0 ? " gets no more users until " : " is out until ")
-                    + at.map(ReturnConditions::holdDownEnd)
-                            .orElse("it has been healthy for " + out.holdDownText() + whySlow());
+        if (target.returning()) {
+            return Optional.of(target + " returns in steps, now " + held + waiting(waits()));
         }
-        String missing = slow()
-                ? String.format(
-                        Locale.ROOT,
-                        " and waits because it is slow: %.1f times its usual latency, limit %.1f",
-                        target.verdict().evidence().latencyFactor(),
-                        TargetComparison.LATENCY_LIMIT)
-                : stepDue() && !reliefUnderWay() ? "" : " and waits for the next step";
-        return (target.remembered().afterFault() ? " has completed its hold-down" : " gets its users in steps")
-                + missing
-                + missingProbes()
-                + doubtText();
+        if (!(state instanceof TargetState.Away left)) {
+            return Optional.empty();
+        }
+        String away = target
+                + (left instanceof TargetState.Eased
+                        ? " is reduced to " + held
+                        : target.heldBp() > 0 ? " waits for its return" : " is out");
+        if (target.ending()) {
+            return Optional.of((left instanceof TargetState.Out ? target + " is out" : away)
+                    + ", and its users do not return: " + target.endOfContract());
+        }
+        if (over(left)) {
+            return Optional.of(target
+                    + (target.remembered().afterFault() ? " has completed its hold-down" : " gets its users in steps")
+                    + waiting(waits()));
+        }
+        return Optional.of(
+                away + holdDown(left) + waiting(waitForWindow().stream().toList()));
     }
 
-    private String missing(TargetState.Eased eased) {
-        return eased.returnsAt()
-                        .map(at -> " until " + holdDownEnd(at))
-                        .orElseGet(() -> target.healthy()
+    private String holdDown(TargetState.Away left) {
+        return left.returnsAt()
+                .filter(end -> !situation.reached(end))
+                .map(end -> until(end) + " (hold-down)")
+                .orElseGet(() -> switch (left) {
+                    case TargetState.Away any when target.is(Verdict.State.UNKNOWN) -> " until it has a verdict";
+                    case TargetState.Out out -> " until it has been healthy for " + out.holdDownText() + whySlow();
+                    case TargetState.Eased eased ->
+                        target.healthy()
                                 ? " until its probes pass as often as usual"
-                                : ": " + target.verdict().reason())
-                + (over(eased) ? missingProbes() + doubtText() : "");
+                                : ": " + target.verdict().reason();
+                });
     }
 
-    private static String holdDownEnd(Instant at) {
-        return at.truncatedTo(ChronoUnit.SECONDS) + " (hold-down)";
-    }
-
-    private String missingForStep() {
-        if (!works()) {
-            return ", waiting until it is healthy and not slow" + whySlow();
-        }
-        return missingProbes();
-    }
-
-    private String missingProbes() {
-        return awaitsProbesUntil()
-                .map(until -> ", waiting for more probes until " + until.truncatedTo(ChronoUnit.SECONDS))
-                .orElse("");
+    private static String waiting(List<String> waits) {
+        return waits.isEmpty() ? "" : ", waiting " + String.join(", and ", waits);
     }
 
     private String whySlow() {
         return target.verdict().slowOnly() ? " (" + target.verdict().reason() + ")" : "";
-    }
-
-    private String doubtText() {
-        return doubt().map(why -> ", waiting because " + why).orElse("");
-    }
-
-    /** When the window for returns opens; empty while it is open. */
-    private String missingWindow() {
-        return failback.window()
-                .filter(window -> !window.openAt(situation.now()))
-                .map(window -> ", waiting for the failback window, which opens at " + window.opensAt(situation.now())
-                        + " (" + window + ")")
-                .orElse("");
     }
 }

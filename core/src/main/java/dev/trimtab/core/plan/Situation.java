@@ -18,6 +18,7 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -85,7 +86,7 @@ public record Situation(
 
     /** Whether every target is healthy and in use, and nothing else can ask for a move: nearly always. */
     public boolean settled() {
-        if (current.isEmpty() || oneAnswer()) {
+        if (current.isEmpty()) {
             return false;
         }
         Plan plan = current.get();
@@ -93,43 +94,61 @@ public record Situation(
             return false;
         }
         for (RegionId region : regions) {
-            Shares held = plan.in(region);
-            long weights = 0;
-            for (var target : name.targets()) {
-                weights += target.weight(region);
-            }
-            for (var configured : name.targets()) {
-                Target target = target(region, configured.cdn());
-                int weight = configured.weight(region);
-                // Weights that need rounding are left to the full calculation.
-                if (held.of(target.cdn()) * weights != (long) Shares.WHOLE * weight
-                        || !target.healthy()
-                        || !targetStates.in(region, target.cdn())
-                        || (weight == 0 && target.warmBp() > 0)
-                        || target.barred().isPresent()
-                        || target.ending()) {
+            for (TargetSpec configured : name.targets()) {
+                if (!asksForNothing(target(region, configured.cdn()))) {
                     return false;
                 }
+            }
+            if (!byWeight(region, plan.in(region))) {
+                return false;
             }
         }
         return limits().allow(plan);
     }
 
-    /**
-     * Whether the published plan is so new that the next part of a limited move waits, so that the move needs few writes. It does
-     * not wait after a step of a return, and automation does not wait after an operator's change.
-     */
-    boolean changedWithin(Duration pause, Why next) {
-        return changed.filter(last -> now.isBefore(last.at().plus(pause))
-                        && last.at().isBefore(now)
-                        && last.move() != Move.RETURN
-                        && (last.move() != Move.OPERATOR || next == Why.OPERATOR))
-                .isPresent();
+    private boolean asksForNothing(Target target) {
+        return (target.sorryPage() ? target.heldBp() == 0 : target.healthy())
+                && targetStates.in(target.region(), target.cdn())
+                && (target.warmBp() == 0 || target.weight() > 0)
+                && target.barred().isEmpty()
+                && !target.ending();
     }
 
-    /** Whether the last change, for whatever reason, is more recent than {@link #MORE_AFTER}. */
+    /** Whether these are the shares that the weights give. */
+    private boolean byWeight(RegionId region, Shares held) {
+        if (oneAnswer()) {
+            return targets(region)
+                    .max(Target.PREFERRED)
+                    .filter(best -> best.weight() > 0 && held.of(best.cdn()) == Shares.WHOLE)
+                    .isPresent();
+        }
+        // Most weights need no rounding, which is much slower.
+        int exact = 0;
+        for (TargetSpec target : name.targets()) {
+            exact += Math.min(held.of(target.cdn()), name.configuredBp(region, target));
+        }
+        return exact == Shares.WHOLE || name.configuredShares(region).equals(Optional.of(held));
+    }
+
+    /**
+     * Until when the next part of a limited move waits, so that the move needs few writes. It does
+     * not wait after a step of a return, and automation does not wait after an operator's change.
+     */
+    Optional<Instant> nextPartAt(Duration pause, Why next) {
+        return changed.filter(last -> last.at().isBefore(now)
+                        && last.move() != Move.RETURN
+                        && (last.move() != Move.OPERATOR || next == Why.OPERATOR))
+                .map(last -> last.at().plus(pause))
+                .filter(now::isBefore);
+    }
+
+    /** {@link #MORE_AFTER} after the last change, whatever its reason was; empty when that has passed. */
+    Optional<Instant> changeIsNewUntil() {
+        return changed.map(last -> last.at().plus(MORE_AFTER)).filter(now::isBefore);
+    }
+
     boolean changedLately() {
-        return changed.filter(last -> !reached(last.at().plus(MORE_AFTER))).isPresent();
+        return changeIsNewUntil().isPresent();
     }
 
     private boolean changedByOperator() {
@@ -141,13 +160,12 @@ public record Situation(
         return changedByOperator() && !interventions.changeSharesOf(name.name());
     }
 
-    /** Whether users are still following the last automatic change; for one pause between steps at most. */
-    boolean usersStillMoving() {
-        return changed.filter(last -> last.move() != Move.OPERATOR
-                        && reached(last.at())
-                        && !reached(last.at().plus(USERS_FOLLOW))
-                        && justStepped(last.at()))
-                .isPresent();
+    /** Until when users follow the last automatic change; for one pause between steps at most. */
+    Optional<Instant> usersMoveUntil() {
+        return changed.filter(last -> last.move() != Move.OPERATOR && reached(last.at()))
+                .map(last -> last.at()
+                        .plus(Collections.min(List.of(USERS_FOLLOW, failback().stepEvery()))))
+                .filter(now::isBefore);
     }
 
     /** The published shares of each region that is planned separately. */
@@ -242,14 +260,18 @@ public record Situation(
 
     /** Whether a gate is opening while users still wait to leave a target. Verdicts and room change faster than a gate opens. */
     private boolean keepsOpening(Target origin, boolean automated) {
-        return gates.get(origin.cdn()) instanceof OriginGate.Opening
-                && probed(origin.region())
-                        .filter(from -> from.heldBp() > 0)
-                        .anyMatch(from -> from.drained()
-                                || (automated
-                                        && (from.unhealthy()
-                                                || from.failsPartly()
-                                                || TargetComparison.hasErrors(from.verdict()))));
+        if (!(gates.get(origin.cdn()) instanceof OriginGate.Opening opening)) {
+            return false;
+        }
+        // An overload comes and goes with each reading of the demand.
+        boolean justAsked = !reached(opening.since().plus(MORE_AFTER));
+        Predicate<Target> mayNeedIt = from -> from.unhealthy()
+                || from.failsPartly()
+                || TargetComparison.hasErrors(from.verdict())
+                || (justAsked && !limits().of(from).isEmpty());
+        return probed(origin.region())
+                .filter(from -> from.heldBp() > 0)
+                .anyMatch(from -> from.drained() || (automated && mayNeedIt.test(from)));
     }
 
     /** A copy in which every target works and none is drained. */
@@ -480,25 +502,23 @@ public record Situation(
         return !reached(at.plus(failback().stepEvery()));
     }
 
-    /** Whether the last change was a step of a return, and the pause after it lasts. */
-    boolean justReturned() {
-        return returnedAt().filter(this::justStepped).isPresent();
+    /** The end of that pause; empty when it has passed. */
+    Optional<Instant> pauseEnds(Instant steppedAt) {
+        return Optional.of(steppedAt.plus(failback().stepEvery())).filter(now::isBefore);
     }
 
-    private Optional<Instant> returnedAt() {
-        return changed.filter(last -> last.move() == Move.RETURN).map(LastChange::at);
+    /** The same if the last change was a step of a return. */
+    Optional<Instant> returnPauseEnds() {
+        return changed.filter(last -> last.move() == Move.RETURN).flatMap(last -> pauseEnds(last.at()));
     }
 
-    /** The end of that pause. Where a return is under way, a later change of another kind does not end it. */
+    /** Where a return is under way, a later change of another kind does not end that pause. */
     Optional<Instant> returnPauseEnds(RegionId region) {
         Stream<Instant> steps = targets(region)
                 .flatMap(to -> to.state() instanceof TargetState.Returning last
-                        ? Stream.of(last.steppedAt())
+                        ? pauseEnds(last.steppedAt()).stream()
                         : Stream.empty());
-        return Stream.concat(returnedAt().stream(), steps)
-                .filter(this::justStepped)
-                .max(Instant::compareTo)
-                .map(at -> at.plus(failback().stepEvery()));
+        return Stream.concat(returnPauseEnds().stream(), steps).max(Instant::compareTo);
     }
 
     /** Whether any remembered state matches, in any region. */
@@ -551,6 +571,15 @@ public record Situation(
 
     public CapacityLimits limits() {
         return new CapacityLimits(this);
+    }
+
+    /** Whether users are on a sorry page although all edges work, and origins serve only their cache misses. */
+    boolean sorryPageOutlastsOutage() {
+        List<Target> all = allTargets();
+        return all.stream().anyMatch(page -> page.sorryPage() && page.heldBp() > 0)
+                && all.stream()
+                        .allMatch(one -> one.sorryPage()
+                                || (one.edge() ? one.healthy() : !one.standsIn() && !one.failsPartly()));
     }
 
     /** Whether an origin or a standby serves users of other targets. */

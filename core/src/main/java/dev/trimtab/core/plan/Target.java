@@ -11,12 +11,14 @@ import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.name.Shares;
 import dev.trimtab.core.spec.CdnKind;
 import dev.trimtab.core.spec.CdnSpec;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** One CDN of a name in one region, with what a situation knows of it. */
 record Target(Situation situation, RegionId region, CdnId cdn) {
@@ -24,8 +26,15 @@ record Target(Situation situation, RegionId region, CdnId cdn) {
     static final Comparator<Target> PREFERRED =
             Comparator.comparingInt(Target::weight).thenComparing(Target::cdn, Comparator.reverseOrder());
 
+    private static final Duration LONG_OUTAGE = Duration.ofMinutes(5);
+
     TargetStates.Key key() {
         return new TargetStates.Key(region, cdn);
+    }
+
+    /** The same CDN in each region. */
+    Stream<Target> inAllRegions() {
+        return situation.regions().stream().map(other -> situation.target(other, cdn));
     }
 
     CdnSpec spec() {
@@ -144,6 +153,11 @@ record Target(Situation situation, RegionId region, CdnId cdn) {
         return sorryPage() || (unhealthy() && verdict().evidence().last().nearlyAllFailed());
     }
 
+    /** Whether it is an edge that has served nothing for five minutes. Helping its users is then worth some risk for others. */
+    boolean longDead() {
+        return edge() && servesNothing() && situation.reached(verdict().since().plus(LONG_OUTAGE));
+    }
+
     boolean usable() {
         return verdict().state().usable();
     }
@@ -195,6 +209,15 @@ record Target(Situation situation, RegionId region, CdnId cdn) {
 
     boolean in() {
         return state() instanceof TargetState.In;
+    }
+
+    /** Whether an origin without weight has not failed since its gate opened. Behind the closed gate, its probes fail on good days, too. */
+    boolean outOnlyForGate() {
+        return spec().gated()
+                && weight() == 0
+                && state() instanceof TargetState.Out out
+                && !(situation.gates().get(cdn) instanceof OriginGate.Open open
+                        && out.since().isAfter(open.provenAt()));
     }
 
     boolean returning() {

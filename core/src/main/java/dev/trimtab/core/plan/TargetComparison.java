@@ -262,6 +262,19 @@ public final class TargetComparison {
                 && evidence.passedInARow() <= evidence.last().probes();
     }
 
+    /** Whether many requests fail, and did so before the present probes. Its verdict cannot tell: it begins anew with each run of errors. */
+    static boolean intermittentForMinutes(Verdict target) {
+        Evidence evidence = target.evidence();
+        ProbeCounts present = evidence.present();
+        int earlier = evidence.window().probes() - present.probes();
+        return earlier >= LOOKS_MIN
+                && evidence.window().failed() - present.failed() >= LARGE * earlier
+                && errorsGoOn(target)
+                && evidence.passedInARow() == 0
+                && !evidence.last().allFailed()
+                && !present.nearlyAllFailed();
+    }
+
     /** Whether a target fails more often than normal, if only in one network. */
     static boolean hasErrors(Verdict target) {
         return periodsWithErrors(target.evidence()).findAny().isPresent();

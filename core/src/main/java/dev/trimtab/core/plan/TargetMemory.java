@@ -97,7 +97,10 @@ public final class TargetMemory {
                         ? remembered.with(new TargetState.Eased(0, now, out.holdDown(), Optional.empty()))
                         : back(target, noted(target, out));
             case TargetState.Eased eased -> back(target, noted(target, eased));
-            case TargetState.Returning returning -> back(target, returning);
+            case TargetState.Returning returning ->
+                target.failsPartly() && keptSmall(target)
+                        ? remembered.with(reducedWithoutMove(target))
+                        : back(target, returning);
             case TargetState.Drained drained -> remembered;
         };
     }
@@ -115,7 +118,7 @@ public final class TargetMemory {
         return new TargetState.Eased(target.heldBp(), now.minus(failback.stepEvery()), holdDown, Optional.empty());
     }
 
-    /** Whether it has a lasting partial fault, and a pin or an earlier weight has left it too few users for a move. */
+    /** Whether it has a lasting partial fault, and a pin, an earlier weight or an unfinished return has left it too few users for a move. */
     private boolean keptSmall(Target target) {
         return target.is(Verdict.State.DEGRADED)
                 && (target.heldBp() > 0 || emptiedByPin(target))
@@ -198,7 +201,7 @@ public final class TargetMemory {
 
     /**
      * Whether a target gains users as a step of its return. A relief or a rebalancing counts only after the hold-down. With
-     * manual failback, a rebalancing also needs an approval, and latency alone begins no return.
+     * manual failback, a rebalancing also needs an approval, and a relief begins no return after a fault or for latency alone.
      */
     private boolean isStep(Target target) {
         if (afterBp(target) <= target.heldBp()) {
@@ -209,7 +212,7 @@ public final class TargetMemory {
             case RETURN -> true;
             case RELIEF ->
                 target.returns().asksFirst()
-                        ? target.rested() && !onlyForLatency(target)
+                        ? target.rested() && !target.remembered().afterFault() && !onlyForLatency(target)
                         : target.returns().pastHoldDown();
             case REBALANCE ->
                 target.rested() && (moves.begins() || !target.returns().asksFirst());
@@ -229,7 +232,20 @@ public final class TargetMemory {
         if (target.standby()) {
             return target.warmBp() > 0 || situation.originStandsIn(target.region());
         }
-        return target.heldBp() > 0 && Goals.of(situation).belowReachableShare(target);
+        return keptSmallByDemand(target)
+                || (target.heldBp() > 0 && Goals.of(situation).belowReachableShare(target));
+    }
+
+    /** Whether it may get more users when the measured demand falls. */
+    private boolean keptSmallByDemand(Target target) {
+        CapacityLimits limits = situation.limits();
+        boolean entitled = !situation.oneAnswer()
+                || situation
+                        .probed(target.region())
+                        .anyMatch(other -> other.heldBp() > 0 && Target.PREFERRED.compare(target, other) > 0);
+        return entitled
+                && target.heldBp() < target.configuredBp()
+                && limits.of(target).stream().anyMatch(limits::drifts);
     }
 
     private boolean onlyForLatency(Target to) {

@@ -79,7 +79,7 @@ public final class TargetRules {
             "origin-load",
             "a plan that raises the load of an origin above its capacity minus headroom. The load is its own share"
                     + " plus the cache misses of every CDN. Misses are ignored in a first plan, and in a failover of 1 % or at a"
-                    + " provider that holds one answer at a time. In a failover, the misses of a dead CDN may use the headroom",
+                    + " provider that holds one answer at a time. Users leaving a dead CDN or sorry page may exceed the limit",
             "a smaller step, warmer caches, or a higher `capacity.maxShare`",
             TargetRules::originLoad);
 

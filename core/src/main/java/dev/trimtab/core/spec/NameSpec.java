@@ -102,7 +102,10 @@ public record NameSpec(
 
     /** The share that a target has by its weight alone. */
     public int configuredBp(RegionId region, TargetSpec target) {
-        long weights = targets.stream().mapToLong(other -> other.weight(region)).sum();
+        long weights = 0;
+        for (TargetSpec other : targets) {
+            weights += other.weight(region);
+        }
         return weights == 0 ? 0 : (int) (Shares.WHOLE * (long) target.weight(region) / weights);
     }
 

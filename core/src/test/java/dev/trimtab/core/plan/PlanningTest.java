@@ -180,6 +180,17 @@ class PlanningTest {
     }
 
     @Test
+    void a_healthy_name_needs_no_planning_despite_a_sorry_page_and_rounded_shares() {
+        bench.weights.put(A, 60);
+        bench.sorryPage(State.UNKNOWN);
+        bench.after(Duration.ofMinutes(1));
+        assertThat(bench.situation().settled()).isTrue();
+
+        bench.weights.put(A, 61);
+        assertThat(bench.situation().settled()).isFalse();
+    }
+
+    @Test
     void tiny_changes_of_demand_cause_no_write() {
         PlanBench two = new PlanBench(Map.of(EU, 5_000, RegionId.DEFAULT, 5_000));
         two.cdn(Specs.edge(A).maxShareBp(6_000));

@@ -200,6 +200,83 @@ class ExpectedReasonsTest {
                 """)).last().asString().contains("a is degraded and keeps 100 %: no other CDN");
     }
 
+    @Test
+    void a_return_says_when_its_next_step_is_due() {
+        assertThat(reasons("""
+                edge a weight=50
+                edge b weight=50
+                1m drain d a * until 2m
+                end 3m
+                """))
+                .last()
+                .asString()
+                .contains("now 1 %, waiting for the next step until 2026-11-24T10:07:00Z");
+    }
+
+    @Test
+    void a_return_says_that_it_waits_for_another_region() {
+        assertThat(reasons("""
+                region de 30%
+                edge a weight=50
+                edge b weight=50
+                1m fail a 100% *
+                2m fail a 0% default
+                5m fail a 0% de
+                end 24m
+                """)).last().asString().contains("waiting for other regions until 2026-11-24T10:25:50Z");
+    }
+
+    @Test
+    void a_return_beyond_the_configured_share_names_what_holds_it() {
+        assertThat(reasons("""
+                edge a weight=50
+                edge b weight=50
+                origin o
+                1m fail a 100% *
+                1m fail b 100% *
+                5m fail b 0% *
+                55m signal b 10%
+                end 58m
+                """)).last().asString().contains("now 51 %, waiting because 10 % of the requests to b fail");
+    }
+
+    @Test
+    void a_rebalancing_says_when_its_pause_ends() {
+        assertThat(reasons("""
+                edge a weight=50
+                edge b weight=50
+                0s demand 80%
+                1m weight a 100
+                2m weight a 10
+                end 2m30s
+                """)).last().asString().contains("the next rebalancing waits until 2026-11-24T10:03:00Z");
+    }
+
+    @Test
+    void the_next_part_of_a_failover_has_a_time() {
+        assertThat(reasons("""
+                edge a weight=100 warm=95% cold=40%
+                edge b warm=95% cold=40%
+                origin o capacity=30%
+                1m fail a 100% *
+                end 2m
+                """)).last().asString().contains("the next part waits until 2026-11-24T10:03:00Z");
+    }
+
+    @Test
+    void the_overload_of_an_origin_is_named() {
+        assertThat(reasons("""
+                edge a weight=50
+                edge b weight=50
+                origin o capacity=30%
+                static s
+                1m fail a 100% *
+                1m fail b 100% *
+                6m demand 200%
+                end 7m
+                """)).last().asString().contains("o has more users than it can serve");
+    }
+
     private static List<String> reasons(String text) {
         return Judge.run(CaseText.read("region default 70%\n" + text)).why().stream()
                 .map(why -> why.text())

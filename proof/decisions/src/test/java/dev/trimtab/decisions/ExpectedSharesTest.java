@@ -2108,6 +2108,21 @@ class ExpectedSharesTest {
     }
 
     @Test
+    void an_approval_does_not_outlast_an_outage_of_its_destination() {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50
+                10s automation recommend
+                1m fail a 100% *
+                2m approve
+                2m freeze f everything until 6m
+                3m fail b 100% *
+                8m fail b 0% *
+                end 12m
+                """)).containsOnlyKeys("a", "b");
+    }
+
+    @Test
     void an_approval_outlasts_a_moment_in_which_all_targets_fail() {
         assertThat(lastShares("""
                 edge a weight=50
@@ -3548,6 +3563,365 @@ class ExpectedSharesTest {
                 24m slow b 500% *
                 end 30m
                 """)).isEqualTo(Map.of("a", 1_100, "b", 7_000, "o", 1_900));
+    }
+
+    @Test
+    void full_cdns_share_the_users_of_a_removed_one_by_capacity() {
+        assertThat(lastShares("""
+                edge a weight=50 capacity=30%
+                edge b weight=50 capacity=50%
+                edge c weight=50
+                1m remove c
+                end 5m
+                """)).isEqualTo(Map.of("a", 3_750, "b", 6_250));
+    }
+
+    @Test
+    void the_headroom_of_the_origin_keeps_nobody_on_a_sorry_page_after_an_outage() {
+        assertThat(lastShares("""
+                edge a weight=50 warm=90% cold=40%
+                edge b weight=50 warm=90% cold=40%
+                origin o capacity=10%
+                static s
+                1m fail a 100% *
+                1m fail b 100% *
+                1m fail o 100% *
+                4m fail a 0% *
+                4m fail b 0% *
+                4m fail o 0% *
+                end 10m
+                """)).containsOnlyKeys("a", "b");
+    }
+
+    @Test
+    void misses_that_a_dead_cdn_no_longer_sends_keep_nobody_there_for_long() {
+        assertThat(lastShares("""
+                edge a weight=50 warm=90% cold=40%
+                edge b weight=50 warm=90% cold=40%
+                origin o capacity=10%
+                1m fail a 100% *
+                4m fail a 0% *
+                15m fail b 100% *
+                end 33m
+                """)).containsOnlyKeys("a");
+    }
+
+    @Test
+    void in_a_short_outage_the_origin_keeps_room_for_the_misses_of_the_dead_cdn() {
+        assertThat(lastShares("""
+                edge a weight=50 warm=90% cold=40%
+                edge b weight=50 warm=90% cold=40%
+                origin o capacity=10%
+                1m fail a 100% *
+                4m fail a 0% *
+                15m fail b 100% *
+                end 19m
+                """)).containsEntry("a", 100);
+    }
+
+    @Test
+    void a_gate_opens_for_an_overload() {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50 capacity=60%
+                origin o gate
+                0s demand 50%
+                1m fail a 100% *
+                10m demand 100%
+                end 13m
+                """)).isEqualTo(Map.of("b", 6_000, "o", 4_000));
+    }
+
+    @Test
+    void an_origin_that_failed_behind_its_open_gate_gets_no_overflow_at_once() {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50 capacity=60%
+                origin o gate
+                1m fail a 100% *
+                5m demand 50%
+                5m fail o 100% *
+                6m fail o 0% *
+                8m demand 100%
+                end 10m
+                """)).containsOnlyKeys("b");
+    }
+
+    @Test
+    void a_cdn_that_recovered_with_a_few_errors_relieves_an_overload() {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50 capacity=60%
+                0s demand 50%
+                1m fail a 100% *
+                5m fail a 7% *
+                20m demand 100%
+                end 25m
+                """)).isEqualTo(Map.of("a", 4_000, "b", 6_000));
+    }
+
+    @Test
+    void a_drain_prefers_the_cdn_that_works_in_all_networks() {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=30
+                edge c weight=20
+                1m fail b 100% * only=network
+                10m drain d a * until 30m
+                end 15m
+                """)).isEqualTo(Map.of("b", 3_000, "c", 7_000));
+    }
+
+    @Test
+    void a_slow_cdn_that_users_left_relieves_a_far_slower_one() {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50
+                1m fail a 100% *
+                3m fail a 0% *
+                3m slow a 200% *
+                3m slow b 1500% *
+                end 25m
+                """)).containsEntry("a", 1_000);
+    }
+
+    @Test
+    void users_wait_for_a_network_that_broke_during_a_drain() {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50
+                1m drain d a * until 10m
+                5m fail a 100% * only=network
+                end 20m
+                """)).containsOnlyKeys("b");
+    }
+
+    @Test
+    void lasting_errors_during_a_return_need_a_new_hold_down() {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50
+                1m fail a 100% *
+                3m fail a 0% *
+                25m fail a 12% *
+                45m fail a 0% *
+                end 65m
+                """)).containsEntry("a", 100);
+    }
+
+    @Test
+    void an_alarm_names_the_freeze_that_keeps_a_gate_closed() {
+        assertThat(alarms("""
+                edge a weight=50
+                edge b weight=50
+                origin o gate
+                30s freeze f everything until 1h
+                1m fail a 100% *
+                1m fail b 100% *
+                end 2m
+                """)).contains("trimtab unfreeze f").doesNotContain("no other CDN works");
+    }
+
+    @Test
+    void an_alarm_names_the_rule_that_keeps_a_gate_closed() {
+        assertThat(alarms("""
+                edge a weight=50
+                edge b weight=50
+                origin o gate atMost=0%
+                1m fail a 100% *
+                1m fail b 100% *
+                end 2m
+                """))
+                .contains("a safety rule keeps them there. The gate of o is not opened, because rule limit-o");
+    }
+
+    @Test
+    void users_of_a_removed_cdn_go_to_a_recovered_one_before_the_origin() {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50
+                origin o
+                1m fail b 100% *
+                3m fail b 0% *
+                15m remove a
+                end 16m
+                """)).containsOnlyKeys("b");
+    }
+
+    @Test
+    void removing_a_cdn_sends_nobody_to_the_sorry_page() {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50
+                origin o capacity=20%
+                static s
+                1m fail b 100% *
+                5m remove a
+                end 10m
+                """)).containsOnlyKeys("a");
+    }
+
+    @Test
+    void without_a_quorum_a_drain_prefers_a_returning_cdn_to_the_origin() {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50
+                origin o
+                1m drain e b * until 2m
+                3m silent default-0,default-1
+                5m drain d a * until 20m
+                end 6m
+                """)).containsOnlyKeys("b");
+    }
+
+    @Test
+    void another_region_makes_room_before_anybody_gets_the_sorry_page() {
+        assertThat(lastSharesIn("de", """
+                region de 33%
+                edge a weight=50
+                edge b weight=50 capacity=60%
+                static s
+                0s automation recommend
+                1m fail a 100% de
+                4m approve
+                end 5m
+                """)).containsOnlyKeys("b");
+    }
+
+    @Test
+    void a_failover_is_offered_for_a_few_points_of_room() {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50 capacity=54%
+                0s automation recommend
+                1m fail a 100% *
+                2m approve
+                end 3m
+                """)).containsEntry("b", 5_400);
+    }
+
+    @Test
+    void a_slow_origin_relieves_an_overload() {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50 capacity=60%
+                origin o
+                0s demand 50%
+                1m fail a 100% *
+                2m slow o 200% *
+                6m demand 120%
+                end 7m
+                """)).containsEntry("b", 4_750);
+    }
+
+    @Test
+    void one_answer_stays_on_a_cdn_that_is_only_near_its_capacity() {
+        assertThat(lastShares("""
+                provider dns1 rfc2136
+                edge a weight=70 capacity=80%
+                edge b weight=30
+                0s demand 50%
+                5m demand 79%
+                end 8m
+                """)).containsOnlyKeys("a");
+    }
+
+    @Test
+    void one_answer_goes_to_the_cdn_without_errors() {
+        assertThat(lastShares("""
+                settings default scheduled=true
+                provider dns1 rfc2136
+                edge a weight=50
+                edge b weight=30
+                edge c weight=20
+                1m fail b 8% *
+                30m fail a 100% *
+                end 31m
+                """)).containsOnlyKeys("c");
+    }
+
+    @Test
+    void no_reserve_is_freed_on_a_cdn_that_another_region_leaves_for_errors() {
+        assertThat(lastSharesIn("de", """
+                region de 33%
+                edge a weight=50
+                edge b weight=50 capacity=60%
+                0s demand 105%
+                1m fail a 15% default
+                end 25m
+                """)).containsEntry("a", 5_000);
+    }
+
+    @Test
+    void a_peak_of_demand_does_not_replace_the_approval_of_a_return() {
+        assertThat(lastShares("""
+                settings default failback=manual
+                provider dns1 rfc2136
+                edge a weight=70 capacity=80%
+                edge b weight=30
+                0s demand 50%
+                1m fail a 100% *
+                3m fail a 0% *
+                30m demand 90%
+                33m demand 50%
+                end 36m
+                """)).containsOnlyKeys("b");
+    }
+
+    @Test
+    void errors_of_the_other_cdn_do_not_replace_the_approval_of_a_return() {
+        assertThat(lastShares("""
+                settings default failback=manual
+                edge a weight=50
+                edge b weight=50
+                1m fail a 100% *
+                3m fail a 0% *
+                30m fail b 20% *
+                36m fail b 0% *
+                end 55m
+                """)).containsEntry("a", 1_000);
+    }
+
+    @Test
+    void runs_of_errors_do_not_restart_the_wait_of_one_ttl() {
+        assertThat(lastShares("""
+                settings default ttl=300
+                edge a weight=50
+                edge b weight=50
+                1m fail a 100% *
+                2m fail a 12% *
+                30m fail b 60% *
+                end 35m
+                """)).containsOnlyKeys("a");
+    }
+
+    @Test
+    void without_a_quorum_a_drain_avoids_a_cdn_that_had_errors() {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50
+                origin o
+                1m fail b 100% *
+                3m fail b 25% *
+                15m silent default-0,default-1
+                18m drain d a * until 50m
+                end 19m
+                """)).containsOnlyKeys("o");
+    }
+
+    @Test
+    void a_gate_does_not_follow_each_reading_of_the_demand() {
+        assertThat(Judge.run(CaseText.read("""
+                region default 100%
+                edge a weight=50 capacity=60%
+                edge b weight=50 capacity=60%
+                origin o gate
+                1m demand 130%
+                1m30s demand 90%
+                2m demand 130%
+                2m30s demand 90%
+                end 4m
+                """)).gates()).hasSize(1);
     }
 
     private static Map<String, Integer> lastSharesAt(String provider, String text) {
