@@ -7,7 +7,6 @@ import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.RegionId;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -54,9 +53,9 @@ record Failovers(Situation situation, RegionId region, Planner.Refused refused) 
                 () -> targets()
                         .filter(Failovers::mostlyWorks)
                         .flatMap(origin -> edgesAwaitedUntil(origin)
-                                .map(until -> page + " keeps " + page.shareInWords(page.heldBp()) + " until "
-                                        + until.truncatedTo(ChronoUnit.SECONDS)
-                                        + ": " + origin + " works again, and an edge may follow")
+                                .map(until ->
+                                        page + " keeps " + page.shareInWords(page.heldBp()) + PlanReasons.until(until)
+                                                + ": " + origin + " works again, and an edge may follow")
                                 .stream())
                         .findFirst());
     }
@@ -115,7 +114,7 @@ record Failovers(Situation situation, RegionId region, Planner.Refused refused) 
         Verdict failing = from.verdict();
         String keeps = from + " keeps " + from.shareInWords(from.heldBp());
         Optional<String> waits = waitsForOthers(from)
-                .map(until -> keeps + " until " + until.truncatedTo(ChronoUnit.SECONDS)
+                .map(until -> keeps + PlanReasons.until(until)
                         + " at the latest: the other edges failed less than 5 min ago, or have errors");
         if (waits.isPresent()) {
             return Departure.of(from, from.heldBp(), List.of(), () -> waits);
@@ -186,7 +185,7 @@ record Failovers(Situation situation, RegionId region, Planner.Refused refused) 
         return others.stream()
                 .flatMap(other -> originWaitsUntil(from.verdict(), other).stream())
                 .findFirst()
-                .map(until -> " until " + until.truncatedTo(ChronoUnit.SECONDS)
+                .map(until -> PlanReasons.until(until)
                         + " if its outage lasts: the origin may cause the errors, or another edge may prove better")
                 .orElse(": no other target is clearly better");
     }

@@ -67,8 +67,7 @@ public final class NewOutage {
                 .map(verdict -> verdict.since().plus(REPORTS_ARRIVE))
                 .min(Instant::compareTo)
                 .filter(until -> !from.situation().reached(until))
-                .flatMap(until -> stillUnknown(from, best)
-                        .map(what -> " until " + until.truncatedTo(ChronoUnit.SECONDS) + ": " + what));
+                .flatMap(until -> stillUnknown(from, best).map(what -> PlanReasons.until(until) + ": " + what));
     }
 
     private static Optional<String> stillUnknown(Target from, List<CdnId> best) {
@@ -135,9 +134,9 @@ public final class NewOutage {
     static Optional<String> roomAwaited(Target from) {
         boolean waits = notAllProbedSince(from) && inAllRegions(from).anyMatch(NewOutage::mayBeUnnoticedAt);
         return waits
-                ? Optional.of("other regions make no room until "
-                        + allProbedAt(from.situation(), from.verdict()).truncatedTo(ChronoUnit.SECONDS) + ", because "
-                        + from + " may fail there, too")
+                ? Optional.of(
+                        "other regions make no room" + PlanReasons.until(allProbedAt(from.situation(), from.verdict()))
+                                + ", because " + from + " may fail there, too")
                 : Optional.empty();
     }
 

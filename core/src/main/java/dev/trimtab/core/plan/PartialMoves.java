@@ -3,7 +3,6 @@ package dev.trimtab.core.plan;
 import dev.trimtab.core.health.Verdict;
 import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.name.Shares;
-import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.function.BiPredicate;
@@ -65,8 +64,7 @@ record PartialMoves(Situation situation, RegionId region, Planner.Refused refuse
         }
         return situation
                 .returnPauseEnds(region)
-                .map(end -> "it is only slow, and the pause after a step of a return lasts until "
-                        + end.truncatedTo(ChronoUnit.SECONDS));
+                .map(end -> "it is only slow, and the pause after a step of a return lasts" + PlanReasons.until(end));
     }
 
     private Optional<Departure> toBetterTarget(Target from) {

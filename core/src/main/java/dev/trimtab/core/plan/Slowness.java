@@ -6,7 +6,6 @@ import dev.trimtab.core.health.Verdict;
 import dev.trimtab.core.name.ClockSkewGuard;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 
@@ -86,8 +85,8 @@ public record Slowness(
     }
 
     private String reason() {
-        return "it was slow with " + millis + " ms, and is not clearly faster yet; this counts until "
-                + until().truncatedTo(ChronoUnit.SECONDS) + " at the latest";
+        return "it was slow with " + millis + " ms, and is not clearly faster yet; this counts"
+                + PlanReasons.until(until()) + " at the latest";
     }
 
     Instant until() {
