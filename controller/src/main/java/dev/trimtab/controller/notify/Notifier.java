@@ -51,13 +51,13 @@ public final class Notifier implements NotificationTest, AutoCloseable {
      */
     static final Duration STORE_AWAITED = Duration.ofSeconds(30);
 
-    /** A longer rest follows from a change of the clock. */
-    private static final Duration REST_MAX = Duration.ofSeconds(30);
+    /** No rest follows a longer search for alerts: the process was paused, or the store did not answer. */
+    private static final Duration SEARCH_MAX = Duration.ofSeconds(15);
 
     private static final Logger LOG = LoggerFactory.getLogger(Notifier.class);
 
     private final Sources sources;
-    private Instant rests = Instant.EPOCH;
+    private long restEndsNanos = System.nanoTime();
     private final List<QueuedRoute> routes = new ArrayList<>();
     private final List<AlertmanagerRoute> alertmanagers = new ArrayList<>();
     private final Deque<AutoCloseable> open = new ArrayDeque<>();
@@ -198,15 +198,19 @@ public final class Notifier implements NotificationTest, AutoCloseable {
         return replies;
     }
 
+    /**
+     * Rests twice as long as the last search took. With thousands of affected names that is seconds, and the control loop needs
+     * the processor. The rest does not use {@link #clock}, which can jump.
+     */
     private void runCycle() {
-        Instant now = clock.instant();
-        if (now.isBefore(rests) && rests.isBefore(now.plus(REST_MAX))) {
+        long start = System.nanoTime();
+        if (start - restEndsNanos < 0) {
             return;
         }
-        findAlerts(now);
-        // With thousands of affected names this takes seconds, and the control loop needs the processor.
-        Instant done = clock.instant();
-        rests = done.plus(Duration.between(now, done).multipliedBy(2));
+        findAlerts(clock.instant());
+        long end = System.nanoTime();
+        long took = end - start;
+        restEndsNanos = end + (took < SEARCH_MAX.toNanos() ? 2 * took : 0);
     }
 
     private void findAlerts(Instant now) {

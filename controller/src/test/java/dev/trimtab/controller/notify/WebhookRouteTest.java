@@ -1,5 +1,6 @@
 package dev.trimtab.controller.notify;
 
+import dev.trimtab.operations.port.NotificationStore;
 import static dev.trimtab.controller.http.Rounds.allHealthy;
 import static dev.trimtab.controller.http.Rounds.westIsOut;
 import static dev.trimtab.controller.http.Rounds.withFailingWrites;
@@ -66,16 +67,11 @@ class WebhookRouteTest {
     }
 
     private Leader leader(long fence, Receiver to, Optional<Path> authorities) throws Exception {
-        return new Leader(
-                new Receivers(
-                        List.of(new Receivers.Webhook(to.url(), keys)),
-                        List.of(),
-                        authorities,
-                        "shop & more",
-                        Leader.RUNBOOKS),
-                store,
-                now::get,
-                fence);
+        return new Leader(webhook(to, authorities), store, now::get, fence);
+    }
+
+    private Receivers webhook(Receiver to, Optional<Path> authorities) {
+        return new Receivers(List.of(new Receivers.Webhook(to.url(), keys)), List.of(), authorities, "shop & more", Leader.RUNBOOKS);
     }
 
     private void pass(Duration time) {
@@ -146,11 +142,7 @@ class WebhookRouteTest {
                 return receiver.taken.size() == 1;
             });
             leader.sees(allHealthy());
-            // The notifier rests for a time after a search during which the clock advanced.
-            await().until(() -> {
-                pass(Duration.ofSeconds(1));
-                return receiver.taken.size() == 2;
-            });
+            await().until(() -> receiver.taken.size() == 2);
             await().until(() -> store.read().queue("webhook").waiting().isEmpty());
         }
 
@@ -331,6 +323,29 @@ class WebhookRouteTest {
 
             assertThat(phases()).containsExactly("begun", "ended");
             assertThat(first.count("webhook delivered")).isZero();
+        }
+    }
+
+    @Test
+    void a_clock_that_jumps_during_a_search_for_alerts_delays_no_later_one() throws Exception {
+        NotificationStore jumping = new NotificationStore() {
+            @Override
+            public State read() {
+                pass(Duration.ofSeconds(5));
+                return store.read();
+            }
+
+            @Override
+            public boolean keep(long fence, State state) {
+                return store.keep(fence, state);
+            }
+        };
+        Instant start = now.get();
+        try (Leader leader = new Leader(webhook(receiver, Optional.empty()), jumping, now::get, 7)) {
+            await().until(() -> now.get().isAfter(start));
+            lose(leader);
+
+            await().until(() -> phases().equals(List.of("begun")));
         }
     }
 
