@@ -7,7 +7,7 @@ import dev.trimtab.core.name.RegionId;
 import java.util.List;
 import java.util.Optional;
 
-/** Where the users of drained targets go in one region. A drain needs no quorum, but sends nobody to a target that is known to fail. */
+/** Where the users of drained targets go in one region. A drain needs no quorum, but avoids targets that are known to fail. */
 record Drains(Situation situation, RegionId region, Planner.Refused refused) implements Departures {
 
     @Override

@@ -26,6 +26,7 @@ final class Goals {
     private final CapacityLimits limits;
     private final FailbackSpec failback;
     private final RemovedCdns removed;
+    private @Nullable Plan base;
     private @Nullable GoalShares goal;
 
     Goals(Situation situation, CapacityLimits limits) {
@@ -39,10 +40,21 @@ final class Goals {
         return new Goals(situation, situation.limits());
     }
 
+    /** The shares from which moves start: the published ones, after the users of removed CDNs have left. */
+    Plan base(Refused refused) {
+        if (!refused.equals(Refused.NOTHING)) {
+            return removed.emptied(refused);
+        }
+        if (base == null) {
+            base = removed.emptied(refused);
+        }
+        return base;
+    }
+
     /** Calculated only when needed, because it is the costliest part of a decision. */
     GoalShares shares() {
         if (goal == null) {
-            goal = GoalShares.of(situation, removed.emptied(Refused.NOTHING), any -> false, List.of());
+            goal = GoalShares.of(situation, base(Refused.NOTHING), any -> false, List.of());
         }
         return goal;
     }
@@ -50,7 +62,7 @@ final class Goals {
     /** The goal within these rules, without the targets that get no users for now. */
     GoalShares reachable(List<SafetyRuleSpec> rules) {
         return !rules.isEmpty() || situation.allTargets().stream().anyMatch(Goals::keepsShare)
-                ? GoalShares.of(situation, removed.emptied(Refused.NOTHING), Goals::keepsShare, rules)
+                ? GoalShares.of(situation, base(Refused.NOTHING), Goals::keepsShare, rules)
                 : shares();
     }
 
@@ -247,7 +259,7 @@ final class Goals {
         Predicate<Target> waits = other -> other.heldBp() == 0 && keepsShare(other);
         return situation.probed(target.region()).anyMatch(waits)
                 && target.heldBp() + ROUNDING_BP
-                        < target.shareIn(GoalShares.of(situation, removed.emptied(Refused.NOTHING), waits, List.of())
+                        < target.shareIn(GoalShares.of(situation, base(Refused.NOTHING), waits, List.of())
                                 .plan());
     }
 

@@ -204,17 +204,15 @@ public final class Planner {
             case OPERATOR -> operators(refused);
 
             case REBALANCE ->
-                new Rebalancing(situation, limits, goals, this::note)
-                        .propose(refused)
-                        .or(() -> split.isPresent() ? split.get().end(refused, this::note) : intoDefault(refused));
-            case RETURN -> new ReturnSteps(situation, limits, goals, this::note).propose(refused);
+                rebalancing(refused);
+case RETURN -> new ReturnSteps(situation, limits, goals, this::note).propose(refused);
         };
         return split.isPresent() ? proposed.map(split.get()::fromPublishedShares) : proposed;
     }
 
-    /** The shares from which moves start: the published ones, after the users of removed CDNs have left. */
+    /** See {@link Goals#base}. */
     public Plan base() {
-        return removed.emptied(Refused.NOTHING);
+        return goals.base(Refused.NOTHING);
     }
 
     /** What limits the last proposal, or why there is none, by region. */
@@ -224,6 +222,13 @@ public final class Planner {
 
     private void note(RegionId region, String text) {
         notes.computeIfAbsent(region, added -> new ArrayList<>()).add(text);
+    }
+
+    private Optional<Proposal> rebalancing(Refused refused) {
+        Optional<Proposal> moves = removed.haveUsers()
+                ? removed.leave(refused)
+                : new Rebalancing(situation, limits, goals, this::note).propose(refused);
+        return moves.or(() -> split.isPresent() ? split.get().end(refused, this::note) : intoDefault(refused));
     }
 
     /** Users of regions that are no longer planned separately get the shares of {@code default}, when these are known to work. */
@@ -306,7 +311,7 @@ public final class Planner {
         if (leaving.isEmpty()) {
             return Optional.empty();
         }
-        Plan base = removed.emptied(refused);
+        Plan base = goals.base(refused);
         CapacityLimits room =
                 (why == Why.RELIEF ? forRelief(base, leaving, refused) : limits).and(refused.shortening());
         Allocation allocation = new Allocation(situation, room, base).with(use(why, leaving));
@@ -502,7 +507,7 @@ public final class Planner {
 
     private Optional<Proposal> operators(Refused refused) {
         Optional<Proposal> drained = leave(Why.OPERATOR, refused);
-        Plan base = removed.emptied(refused);
+        Plan base = goals.base(refused);
         TreeMap<RegionId, Shares> shares =
                 new TreeMap<>(drained.map(Proposal::plan).orElse(base).shares());
         for (RegionId region : situation.regions()) {

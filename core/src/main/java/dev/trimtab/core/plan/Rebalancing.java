@@ -21,31 +21,18 @@ import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 
-/** Moves users for new weights, and off targets that are above their limits. Small moves wait, so that few writes are needed. */
-final class Rebalancing {
+/**
+ * Moves users for new weights, and off targets that are above their limits. Small moves wait, so that few writes are needed.
+ *
+ * @param notes told what limits or delays the moves
+ */
+record Rebalancing(Situation situation, CapacityLimits limits, Goals goals, BiConsumer<RegionId, String> notes) {
 
     /** Where a limit cuts shares, they follow demand and cache hit ratio only when they change by this much. */
     private static final int CHANGE_MIN_BP = 250;
 
     /** A smaller change is written if it takes this part of its load from a full edge. For a small CDN, a few users are many. */
     private static final double OVERLOAD_MIN = 0.04;
-
-    private final Situation situation;
-    private final CapacityLimits limits;
-    private final FailbackSpec failback;
-    private final Goals goals;
-    private final BiConsumer<RegionId, String> notes;
-    private final RemovedCdns removed;
-
-    /** @param notes told what limits or delays the moves */
-    Rebalancing(Situation situation, CapacityLimits limits, Goals goals, BiConsumer<RegionId, String> notes) {
-        this.situation = situation;
-        this.limits = limits;
-        this.failback = situation.failback();
-        this.goals = goals;
-        this.notes = notes;
-        this.removed = new RemovedCdns(situation, limits, notes);
-    }
 
     /**
      * Whether the reserve below the limits stays free on the way to a goal. Otherwise users of other regions would have to free it,
@@ -60,9 +47,7 @@ final class Rebalancing {
 
     Optional<Proposal> propose(Refused refused) {
         Plan same = situation.published();
-        if (removed.haveUsers()) {
-            return removed.leave(refused);
-        }
+        
         boolean returning = returning();
         ToIntFunction<Target> most =
                 to -> refused.refuses(to) || returning || pause(to).isPresent() ? 0 : goals.mayGain(to);
@@ -101,7 +86,7 @@ final class Rebalancing {
                 || same.shares().keySet().stream()
                         .anyMatch(region -> !small(region, same.in(region), plan.in(region), limited));
         Plan allowed = withoutOverload(refused, weighted, Recovered.ALLOWED);
-        Plan offered = failback.mode() == FailbackSpec.Mode.MANUAL
+        Plan offered = situation.failback().mode() == FailbackSpec.Mode.MANUAL
                 ? inWholeParts(same, withoutOverload(refused, weighted, Recovered.IF_APPROVED))
                 : allowed;
         boolean asks = !worthAWrite.test(allowed) && worthAWrite.test(offered);
@@ -190,7 +175,7 @@ final class Rebalancing {
     private Optional<Instant> pauseAfterReturn(Target to) {
         return situation
                 .returnPauseEnds()
-                .filter(any -> !situation.reached(to.verdict().sameUseSince().plus(failback.holdDownMax()))
+                .filter(any -> !situation.reached(to.verdict().sameUseSince().plus(situation.failback().holdDownMax()))
                         && !situation.anyStandsIn(to.region()));
     }
 
@@ -342,7 +327,7 @@ final class Rebalancing {
 
     /** Whether a difference from the weights is too small for a write of its own. */
     private boolean small(RegionId region, Shares before, Shares after, boolean limited) {
-        int least = limited || goals.pauses() ? Math.min(CHANGE_MIN_BP, failback.stepMaxBp()) : Goals.ROUNDING_BP;
+        int least = limited || goals.pauses() ? Math.min(CHANGE_MIN_BP, situation.failback().stepMaxBp()) : Goals.ROUNDING_BP;
         return before.equals(after)
                 || (before.movedTo(after) < least
                         && before.bp().keySet().equals(after.bp().keySet())
@@ -360,7 +345,7 @@ final class Rebalancing {
 
     /** Whether a return is under way in any region. Its next step also brings the other shares to their weights: one write, not two. */
     private boolean returning() {
-        Duration soon = failback.stepEvery().multipliedBy(2);
+        Duration soon = situation.failback().stepEvery().multipliedBy(2);
         return situation.anyState(state -> state instanceof TargetState.Returning under
                 && !situation.reached(under.steppedAt().plus(soon)));
     }

@@ -12,28 +12,16 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 
-/** The size of the next step of all returns that {@link ReturnConditions} allow. */
-final class ReturnSteps {
-    private final Situation situation;
-    private final CapacityLimits limits;
-    private final FailbackSpec failback;
-    private final Goals goals;
-    private final BiConsumer<RegionId, String> notes;
-    private final RemovedCdns removed;
-
-    /** @param notes told what limits or delays the moves */
-    ReturnSteps(Situation situation, CapacityLimits limits, Goals goals, BiConsumer<RegionId, String> notes) {
-        this.situation = situation;
-        this.limits = limits;
-        this.failback = situation.failback();
-        this.goals = goals;
-        this.notes = notes;
-        this.removed = new RemovedCdns(situation, limits, notes);
-    }
+/**
+ * The size of the next step of all returns that {@link ReturnConditions} allow.
+ *
+ * @param notes told what limits or delays the moves
+ */
+record ReturnSteps(Situation situation, CapacityLimits limits, Goals goals, BiConsumer<RegionId, String> notes) {
 
     Optional<Proposal> propose(Refused refused) {
         // With manual failback, an approved return waits for the approval of another one only if it needs the room.
-        boolean approvedGoOn = failback.mode() == FailbackSpec.Mode.MANUAL
+        boolean approvedGoOn = situation.failback().mode() == FailbackSpec.Mode.MANUAL
                 && new ReturnSteps(situation, limits, goals, (any, note) -> {})
                         .propose(refused, Target::returning)
                         .isPresent();
@@ -46,7 +34,7 @@ final class ReturnSteps {
             return Optional.empty();
         }
         boolean begins = !growing.stream().allMatch(Target::returning);
-        Plan base = removed.emptied(refused);
+        Plan base = goals.base(refused);
         int allowed =
                 situation.oneAnswer() ? Shares.WHOLE : situation.name().limits().returnPerChangeBp();
         ToIntFunction<Target> others = to -> refused.refuses(to) ? 0 : goals.mayGain(to);
@@ -82,7 +70,7 @@ final class ReturnSteps {
             note(growing, to -> "a return waits until users have left a failing target or a sorry page");
             return Optional.empty();
         }
-        String asks = begins && failback.mode() == FailbackSpec.Mode.MANUAL ? Goals.ASKS_FIRST : "";
+        String asks = begins && situation.failback().mode() == FailbackSpec.Mode.MANUAL ? Goals.ASKS_FIRST : "";
         note(
                 growing.stream().filter(to -> to.shareIn(plan) > to.heldBp()).toList(),
                 to -> to + " returns in steps, this step to " + Shares.percent(to.shareIn(plan)) + " of "
@@ -170,9 +158,9 @@ final class ReturnSteps {
             return Shares.WHOLE;
         }
         // A returning target has no users if its first step was withdrawn.
-        boolean first = (to.state() instanceof TargetState.Out && to.heldBp() < failback.firstStepBp())
+        boolean first = (to.state() instanceof TargetState.Out && to.heldBp() < situation.failback().firstStepBp())
                 || (to.returning() && to.heldBp() == 0);
-        int next = Math.min(goals.fullBp(to), first ? failback.firstStepBp() : to.heldBp() + failback.stepMaxBp());
+        int next = Math.min(goals.fullBp(to), first ? situation.failback().firstStepBp() : to.heldBp() + situation.failback().stepMaxBp());
         // A slow CDN takes only the users of origins. Those of a healthy CDN would leave it again.
         return to.verdict().slowOnly() ? Math.min(next, to.heldBp() + situation.onOriginsBp(to.region())) : next;
     }
