@@ -313,6 +313,7 @@ public final class Course {
         Controller(Course course, int parallelFrom) {
             TreeMap<ProviderId, DnsProvider> providers = new TreeMap<>();
             providers.put(DNS, new FakeDnsProvider(DNS, REGIONAL));
+            Trouble trouble = new Trouble();
             LoopPorts ports = new LoopPorts(
                     () -> course.reports,
                     new Held(course, this),
@@ -322,8 +323,8 @@ public final class Course {
                     (server, name, type, timeout) -> {
                         throw new IllegalStateException("the fake has no servers");
                     },
-                    new Trouble(),
-                    events::add,
+                    trouble,
+                    event -> trouble.add(events, event),
                     () -> course.now,
                     () -> course.signals,
                     (origin, bypass, ask, token, timeout) -> {

@@ -16,6 +16,8 @@ import java.util.TreeSet;
 
 /** Failures besides those of providers: slow gates, and ports that fail in the middle of a round. */
 public final class Trouble implements WriteLanes {
+    private static final String REFUSAL = "the journal refuses the event";
+
     /** Requests to a gate wait here while it is slow. */
     public final List<Runnable> waiting = new ArrayList<>();
 
@@ -63,12 +65,18 @@ public final class Trouble implements WriteLanes {
         actions.put(type, action);
     }
 
+    /** Fails the test after an exception that it did not cause. The control loop only reports those. */
     public void add(List<Event> events, Event event) {
+        if (event.type() == Event.Type.ROUND_FAILED
+                && event.sentence().startsWith("java.")
+                && !event.sentence().endsWith(REFUSAL)) {
+            throw new AssertionError(event.sentence());
+        }
         events.add(event);
         actions.getOrDefault(event.type(), () -> {}).run();
         if (failsOn.filter(event.type()::equals).isPresent()) {
             failsOn = Optional.empty();
-            throw new IllegalStateException("the journal refuses the event");
+            throw new IllegalStateException(REFUSAL);
         }
     }
 }
