@@ -31,7 +31,7 @@ public final class TargetComparison {
     static final double FEW = 0.10;
 
     /** From this failure ratio on, chance decides between UNHEALTHY and DEGRADED. One of three networks alone stays below it. */
-    private static final double MANY = 0.35;
+    static final double MANY = 0.35;
 
     /** Latency above this multiple of the baseline is DEGRADED, and stops a return. */
     static final double LATENCY_LIMIT = 1.5;
@@ -49,13 +49,13 @@ public final class TargetComparison {
     private static final double CLEARLY = 2.33;
 
     /** Probability of taking random errors of the other target for a fault. */
-    private static final double FAILS_TOO_ALPHA = 0.05;
+    static final double FAILS_TOO_ALPHA = 0.05;
 
     /** One-sided 80 %, for 30 minutes of probes. */
     private static final double GAIN_80 = 0.8416;
 
     /** One-sided 99.9 %, for the shorter window: a large fault need not wait for 30 minutes. */
-    private static final double GAIN_999 = 3.09;
+    static final double GAIN_999 = 3.09;
 
     /** One-sided 95 %, for the shorter window, when other probes prove a gain already. */
     private static final double GAIN_95 = 1.645;
@@ -344,6 +344,11 @@ public final class TargetComparison {
         return farBetter.test(taken.halfHour())
                 || (farBetter.test(taken.trimmed()) && farBetter.test(taken.window()))
                 || newlyLarge(from.evidence(), taken);
+    }
+
+    /** Whether a working target has so many errors that nearly all of its users would leave for the other one. */
+    public static boolean farWorse(Verdict target, Verdict other) {
+        return target.state().usable() && other.state().usable() && large(target, other) && !faultOver(target);
     }
 
     private static boolean newlyLarge(Evidence left, Evidence taken) {

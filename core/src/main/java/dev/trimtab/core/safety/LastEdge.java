@@ -14,7 +14,6 @@ import dev.trimtab.core.spec.NameSpec;
 import dev.trimtab.core.spec.TargetSpec;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -58,8 +57,9 @@ public final class LastEdge {
 
     /**
      * Returns a refusal if the drain would leave the region without a working edge. An edge counts as failed if it was UNHEALTHY or
-     * had many errors before the drain, and has not been seen to work since. Many errors at another edge end no drain in force: they
-     * come and go by chance, and the operator may have switched the drained CDN off.
+     * had many errors before the drain, and has not been seen to work since, or if it is far worse than the drained one.
+     * Many errors at another edge end no drain in force: they come and go by chance,
+     * and the operator may have switched the drained CDN off.
      */
     static Optional<RuleResult> against(Intervention.Drain drain, Situation situation, RegionId region) {
         NameSpec name = situation.name();
@@ -78,11 +78,13 @@ public final class LastEdge {
         boolean inForce =
                 situation.targetStates().of(region, drain.cdn()).state() instanceof TargetState.Drained drained
                         && drained.interventionId().equals(drain.id());
+        Verdict own = situation.verdict(region, drain.cdn());
         Predicate<CdnId> failed = cdn -> {
             Verdict verdict = situation.verdict(region, cdn);
             return verdict.state() != Verdict.State.ORIGIN_FAULT
                     && !(inForce && others.contains(cdn) && verdict.state().usable())
-                    && situation.targetStates().failedBefore(verdict, drain);
+                    && (situation.targetStates().failedBefore(verdict, drain)
+                            || (others.contains(cdn) && TargetComparison.farWorse(verdict, own)));
         };
         if (failed.test(drain.cdn())
                 || others.stream()
@@ -98,8 +100,7 @@ public final class LastEdge {
                         none + other.cdn() + " is drained by " + other.claim().actor() + " until "
                                 + other.claim().until().truncatedTo(ChronoUnit.SECONDS) + " (" + other.id() + ")",
                         "the end of drain " + other.id()))
-                .orElse(rule.holds(none + drain.cdn() + " is the last one"
-                        + unproven(others, situation.verdicts(region), situation.targetStates())));
+                .orElse(rule.holds(none + drain.cdn() + " is the last one" + unproven(others, own, situation)));
         return Optional.of(hold.offeringOverride());
     }
 
@@ -114,19 +115,20 @@ public final class LastEdge {
         return situation.interventions().drainOf(situation.name().name(), region, cdn);
     }
 
-    private static String unproven(List<CdnId> edges, Map<CdnId, Verdict> verdicts, TargetStates states) {
-        return verdicts.values().stream()
-                .filter(verdict -> edges.contains(verdict.target().cdn()))
-                .flatMap(verdict -> doubt(verdict, states)
-                        .map(why -> "; " + verdict.target().cdn() + why)
+    private static String unproven(List<CdnId> edges, Verdict drained, Situation situation) {
+        return edges.stream()
+                .flatMap(cdn -> doubt(situation.verdict(drained.region(), cdn), drained, situation.targetStates())
+                        .map(why -> "; " + cdn + why)
                         .stream())
                 .collect(Collectors.joining());
     }
 
     /** Why an edge that is not UNHEALTHY counts as failed. */
-    private static Optional<String> doubt(Verdict verdict, TargetStates states) {
+    private static Optional<String> doubt(Verdict verdict, Verdict drained, TargetStates states) {
         return states.mayStillFail(verdict)
                 ? Optional.of(" has not been seen to work since it failed")
-                : Optional.of(" has many errors").filter(any -> TargetComparison.hasManyErrors(verdict));
+                : Optional.of(" has many errors")
+                        .filter(any ->
+                                TargetComparison.hasManyErrors(verdict) || TargetComparison.farWorse(verdict, drained));
     }
 }
