@@ -1,6 +1,5 @@
 package dev.trimtab.controller.notify;
 
-import dev.trimtab.operations.port.NotificationStore;
 import static dev.trimtab.controller.http.Rounds.allHealthy;
 import static dev.trimtab.controller.http.Rounds.westIsOut;
 import static dev.trimtab.controller.http.Rounds.withFailingWrites;
@@ -9,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimtab.core.event.Event;
 import dev.trimtab.operations.fake.MemoryNotifications;
+import dev.trimtab.operations.port.NotificationStore;
 import dev.trimtab.operations.status.EmergencySignIns;
 import io.netty.pkitesting.CertificateBuilder;
 import io.netty.pkitesting.X509Bundle;
@@ -71,7 +71,8 @@ class WebhookRouteTest {
     }
 
     private Receivers webhook(Receiver to, Optional<Path> authorities) {
-        return new Receivers(List.of(new Receivers.Webhook(to.url(), keys)), List.of(), authorities, "shop & more", Leader.RUNBOOKS);
+        return new Receivers(
+                List.of(new Receivers.Webhook(to.url(), keys)), List.of(), authorities, "shop & more", Leader.RUNBOOKS);
     }
 
     private void pass(Duration time) {

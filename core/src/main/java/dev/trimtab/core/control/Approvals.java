@@ -16,7 +16,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * provider. It must not apply when the same shares are offered again later: the operator has not seen what happened in between.
  */
 final class Approvals {
-    /** An approval ends when another plan has replaced its own for this long. A few errors of the destination are shorter. */
+    /** A held name keeps its approval this long while it wants other shares, so that a few errors of the destination do not end it. */
     private static final Duration INTERRUPTION_MAX = Duration.ofMinutes(2);
 
     private final Map<SteeredName, Approval> byName = new ConcurrentHashMap<>();

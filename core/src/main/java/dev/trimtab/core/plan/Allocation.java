@@ -64,6 +64,9 @@ final class Allocation {
         }
     }
 
+    /** Serving this many more users is worth moving all of them to a cold cache. */
+    private static final int CLEARLY_MORE_BP = 2_000;
+
     private final Situation situation;
     private final CapacityLimits limits;
     private final CapacityLimits.Use use;
@@ -178,16 +181,16 @@ final class Allocation {
     List<Users> failOver(List<Users> all, Function<Target, List<List<CdnId>>> others) {
         Map<Priority, List<Users>> byPriority = all.stream()
                 .collect(Collectors.groupingBy(users -> priority(users, all), TreeMap::new, Collectors.toList()));
-        List<Users> served = withoutSorryPages(all);
+        List<Users> served = toWorkingTargets(all);
         if (byPriority.size() < 2 || with(use).moveWithRoom(served, others).isEmpty()) {
             List<Users> left = moveWithRoom(served, others);
             if (served.equals(all)) {
                 return left;
             }
         } else {
-            byPriority.values().forEach(together -> moveWithRoom(withoutSorryPages(together), others));
+            byPriority.values().forEach(together -> moveWithRoom(toWorkingTargets(together), others));
         }
-        // Those who moved last may have freed room. Only the users who are left then get a sorry page.
+        // Those who moved last may have freed room. Only the rest get a failing edge or a sorry page.
         return moveWithRoom(stillThere(all), others);
     }
 
@@ -280,23 +283,27 @@ final class Allocation {
     }
 
     private Users byMisses(Users users, CapacityLimits.Limit origin) {
-        ToDoubleFunction<CdnId> misses = cdn ->
-                situation.target(users.region(), cdn).edge() ? origin.cost(users.region(), cdn) : Double.MAX_VALUE;
+        ToDoubleFunction<CdnId> misses = cdn -> {
+            Target to = situation.target(users.region(), cdn);
+            return to.edge() && to.usable() ? origin.cost(users.region(), cdn) : Double.MAX_VALUE;
+        };
         return users.toward(users.to().stream()
                 .sorted(Comparator.comparingDouble(
                         group -> group.stream().mapToDouble(misses).max().orElseThrow()))
                 .toList());
     }
 
-    /** How many of these users would have to stay, or get a sorry page. */
+    /** How many of these users would get no working target. */
     private int unservedBp(List<Users> all) {
-        return sum(with(use).move(withoutSorryPages(all)));
+        return sum(with(use).move(toWorkingTargets(all)));
     }
 
-    private List<Users> withoutSorryPages(List<Users> all) {
+    /** Leaves out failing edges, and sorry pages, which have no verdict. */
+    private List<Users> toWorkingTargets(List<Users> all) {
         return all.stream()
                 .map(users -> users.toward(without(
-                        users.to(), cdn -> situation.target(users.region(), cdn).sorryPage())))
+                        users.to(),
+                        cdn -> !situation.target(users.region(), cdn).usable())))
                 .toList();
     }
 
@@ -317,9 +324,12 @@ final class Allocation {
         return stillThere(waiting);
     }
 
+    /** Leaves out all targets but the edges that are not down. */
     Users toEdges(Users users) {
-        return users.toward(without(
-                users.to(), cdn -> !situation.target(users.region(), cdn).edge()));
+        return users.toward(without(users.to(), cdn -> {
+            Target to = situation.target(users.region(), cdn);
+            return !to.edge() || to.unhealthy();
+        }));
     }
 
     /** Where a cache, or a better one, has yet to warm up, waiting makes room without the headroom. In a long outage, that is too slow. */
@@ -441,8 +451,31 @@ final class Allocation {
                 move(users.region(), users.from(), cdn, stay);
                 left -= stay;
             }
-            divideExcess(left, users.region(), users.to().getFirst())
-                    .forEach((cdn, bp) -> move(users.region(), users.from(), cdn, bp));
+            divideExcess(left, users.region(), users.to().getFirst()).forEach((cdn, bp) -> {
+                move(users.region(), users.from(), cdn, bp);
+                reduceOverload(new Users(users.region(), Optional.of(cdn), bp, users.to()));
+            });
+        }
+    }
+
+    /** Where all users move or none, and they fit nowhere: moves them to a healthy edge if that can serve clearly more of them. */
+    void reduceOverload(Users users) {
+        if (!situation.oneAnswer()) {
+            return;
+        }
+        CdnId on = users.from().orElseThrow();
+        for (CdnId cdn : users.to().stream().flatMap(List::stream).toList()) {
+            Target to = situation.target(users.region(), cdn);
+            Allocation other = with(use);
+            other.move(users.region(), Optional.of(on), cdn, users.bp());
+            if (to.availableEdge()
+                    && !to.showsErrors()
+                    && SignalGate.holds(to).isEmpty()
+                    && limits.allowAtOrigins(shares, other.shares)
+                    && limits.overloadBp(other.shares) + CLEARLY_MORE_BP <= limits.overloadBp(shares)) {
+                shares.putAll(other.shares);
+                on = cdn;
+            }
         }
     }
 

@@ -406,7 +406,12 @@ public final class CapacityLimits {
 
     /** Whether a change raises the load of no origin above a limit. */
     public boolean allowAtOrigins(Plan from, Plan to) {
-        return ofOrigins().stream().allMatch(limit -> limit.allows(to) || limit.load(to) <= limit.load(from));
+        return allowAtOrigins(basisPoints(from), basisPoints(to));
+    }
+
+    boolean allowAtOrigins(Map<RegionId, SortedMap<CdnId, Integer>> from, Map<RegionId, SortedMap<CdnId, Integer>> to) {
+        return ofOrigins().stream()
+                .allMatch(limit -> limit.load(to) <= Math.max(limit.limitBp() + ROUNDING_BP, limit.load(from)));
     }
 
     /** Whether a change sends a target more users than it can serve. Cache misses do not count. */
@@ -438,6 +443,13 @@ public final class CapacityLimits {
         double load = limit.load(plan);
         double most = limit.limitBp() * (demandMoves ? GIVEN_UP_TO : 1);
         return load > most + ROUNDING_BP ? (load - most) / load : 0;
+    }
+
+    /** The load that targets get above their limits, without cache misses. */
+    double overloadBp(Map<RegionId, SortedMap<CdnId, Integer>> shares) {
+        return limits.stream()
+                .mapToDouble(limit -> Math.max(0, limit.direct(shares) - limit.limitBp()))
+                .sum();
     }
 
     /** Which part of the limits a change may use. */

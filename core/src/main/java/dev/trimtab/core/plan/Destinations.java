@@ -31,6 +31,8 @@ record Destinations(Situation situation, RegionId region, Planner.Refused refuse
         ORIGIN,
         /** An edge that users have left and that is not healthy, a drained one, or any other that ends. */
         DOUBTFUL,
+        /** See {@link Target#servesHalfOfPages}. */
+        PARTLY_DOWN,
         /** Without a verdict here, but it failed before or fails elsewhere. */
         PROBABLY_DEAD,
         SORRY_PAGE
@@ -113,6 +115,9 @@ record Destinations(Situation situation, RegionId region, Planner.Refused refuse
         if (to.mayStillFail() || to.failsWhereKnown()) {
             return Rank.PROBABLY_DEAD;
         }
+        if (to.unhealthy()) {
+            return Rank.PARTLY_DOWN;
+        }
         if (to.drained()) {
             return Rank.DOUBTFUL;
         }
@@ -146,7 +151,9 @@ record Destinations(Situation situation, RegionId region, Planner.Refused refuse
         }
         boolean workedWhenLastSeen = edge.is(Verdict.State.UNKNOWN)
                 && (edge.returning() || !edge.remembered().afterFault());
-        return workedWhenLastSeen || edge.returns().withoutErrors() ? Rank.WITHOUT_ERRORS : Rank.DOUBTFUL;
+        return workedWhenLastSeen || edge.returns().withoutErrors() || OriginErrors.explain(edge)
+                ? Rank.WITHOUT_ERRORS
+                : Rank.DOUBTFUL;
     }
 
     private Target target(CdnId cdn) {

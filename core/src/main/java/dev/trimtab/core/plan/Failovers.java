@@ -44,7 +44,9 @@ record Failovers(Situation situation, RegionId region, Planner.Refused refused) 
     private Optional<Departure> fromSorryPage(Target page) {
         List<List<CdnId>> to = destinations()
                 .ranked(
-                        other -> mostlyWorks(other) && edgesAwaitedUntil(other).isEmpty(),
+                        other -> (mostlyWorks(other) && edgesAwaitedUntil(other).isEmpty())
+                                || (betterThanNothing(other)
+                                        && mostPass(other.verdict().evidence().present())),
                         other -> other.in() || (other.healthy() && other.rested()));
         return Departure.of(
                 page,
@@ -105,9 +107,19 @@ record Failovers(Situation situation, RegionId region, Planner.Refused refused) 
     /** Whether a target serves users better than a sorry page. */
     private static boolean mostlyWorks(Target target) {
         ProbeCounts newest = target.verdict().evidence().fresh();
-        return !target.sorryPage()
-                && target.usable()
-                && (newest.probes() == 0 || newest.tailBelow(HALF) < MOSTLY_ALPHA);
+        return !target.sorryPage() && target.usable() && (newest.probes() == 0 || mostPass(newest));
+    }
+
+    private static boolean mostPass(ProbeCounts probes) {
+        return probes.tailBelow(HALF) < MOSTLY_ALPHA;
+    }
+
+    /**
+     * Whether an UNHEALTHY edge may take users who get no page at all. Another target must work, even if it is full or drained:
+     * otherwise our own probes are suspect, and {@code BrokenRequests} decides.
+     */
+    private boolean betterThanNothing(Target edge) {
+        return edge.servesHalfOfPages() && targets().anyMatch(Target::usable);
     }
 
     private Optional<Departure> failover(Target from) {
@@ -137,8 +149,13 @@ record Failovers(Situation situation, RegionId region, Planner.Refused refused) 
         Predicate<Target> takes = unproven.negate().and(ready::contains);
         // With one answer, all users go to an edge even if it is too small, see Planner.overloaded.
         boolean toEdge = situation.oneAnswer() && ready.stream().anyMatch(takes.and(Target::edge));
-        List<List<CdnId>> to = destinations().ranked(takes.and(other -> !(toEdge && other.sorryPage())));
-        Optional<String> reports = to.isEmpty() ? Optional.empty() : NewOutage.awaitedReports(from, groups.getFirst());
+        // Not earlier, or users would follow a flapping CDN back and forth.
+        boolean lasting = (from.longDead() && failsNearlyAlways(failing))
+                || targets().anyMatch(page -> sorryPageDue(page, failing));
+        List<List<CdnId>> to = destinations()
+                .ranked(takes.or(other -> lasting && betterThanNothing(other)).and(other -> !toEdge || other.usable()));
+        Optional<String> reports =
+                to.isEmpty() || groups.isEmpty() ? Optional.empty() : NewOutage.awaitedReports(from, groups.getFirst());
         return Departure.of(
                 from,
                 from.heldBp(),

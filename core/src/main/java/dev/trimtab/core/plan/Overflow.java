@@ -37,8 +37,7 @@ record Overflow(Situation situation, RegionId region, Planner.Refused refused) {
                 recovered == Recovered.IF_APPROVED || situation.failback().mode() != FailbackSpec.Mode.MANUAL;
         double tolerated = toleratedFailureRatio(recovered);
         Predicate<Target> works = to -> to.healthy()
-                || ((to.in() || (to.outOnlyForGate() && to.verdict().slowOnly()))
-                        && to.returns().withoutErrors())
+                || (to.in() && to.returns().withoutErrors())
                 || to.returns().takesOverflowBelow(tolerated)
                 || (to.returns().slowEdge()
                         && (recovered == Recovered.ANY
@@ -50,9 +49,7 @@ record Overflow(Situation situation, RegionId region, Planner.Refused refused) {
                 && (to.rested()
                         || to.returns().reducedForLatency()
                         || (recovered != Recovered.RESTED && to.returns().worksAgain()));
-        Predicate<Target> allowed = recovered == Recovered.ANY
-                ? this::betterThanFailing
-                : mayComeBack.or(Target::in).or(Target::outOnlyForGate);
+        Predicate<Target> allowed = recovered == Recovered.ANY ? this::betterThanFailing : mayComeBack.or(Target::in);
         return new Destinations(situation, region, refused)
                 .ranked(
                         to -> !to.cdn().equals(full.cdn())

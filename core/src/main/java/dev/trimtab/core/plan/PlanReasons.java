@@ -97,6 +97,9 @@ public final class PlanReasons {
         situation.probed(region).forEach(target -> {
             int share = shares.of(target.cdn());
             health(target, share).ifPresent(reasons::add);
+            if (share > target.heldBp() && target.servesHalfOfPages()) {
+                reasons.add(target + " serves at least half of the pages, so it takes users who would get none");
+            }
             // A closed gate may be the reason why the probes fail.
             target.barred().ifPresent(why -> reasons.add(target + " gets no more share: " + why));
             // The planner has noted why a share changes.

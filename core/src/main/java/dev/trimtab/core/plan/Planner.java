@@ -203,9 +203,8 @@ public final class Planner {
             case FAILOVER, RELIEF -> leave(why, refused);
             case OPERATOR -> operators(refused);
 
-            case REBALANCE ->
-                rebalancing(refused);
-case RETURN -> new ReturnSteps(situation, limits, goals, this::note).propose(refused);
+            case REBALANCE -> rebalancing(refused);
+            case RETURN -> new ReturnSteps(situation, limits, goals, this::note).propose(refused);
         };
         return split.isPresent() ? proposed.map(split.get()::fromPublishedShares) : proposed;
     }

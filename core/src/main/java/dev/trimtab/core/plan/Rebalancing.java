@@ -47,7 +47,7 @@ record Rebalancing(Situation situation, CapacityLimits limits, Goals goals, BiCo
 
     Optional<Proposal> propose(Refused refused) {
         Plan same = situation.published();
-        
+
         boolean returning = returning();
         ToIntFunction<Target> most =
                 to -> refused.refuses(to) || returning || pause(to).isPresent() ? 0 : goals.mayGain(to);
@@ -175,7 +175,9 @@ record Rebalancing(Situation situation, CapacityLimits limits, Goals goals, BiCo
     private Optional<Instant> pauseAfterReturn(Target to) {
         return situation
                 .returnPauseEnds()
-                .filter(any -> !situation.reached(to.verdict().sameUseSince().plus(situation.failback().holdDownMax()))
+                .filter(any -> !situation.reached(to.verdict()
+                                .sameUseSince()
+                                .plus(situation.failback().holdDownMax()))
                         && !situation.anyStandsIn(to.region()));
     }
 
@@ -268,8 +270,17 @@ record Rebalancing(Situation situation, CapacityLimits limits, Goals goals, BiCo
     private Plan shedding(Refused full, Plan plan, Recovered recovered, int percent) {
         Allocation allocation = new Allocation(situation, limits.and(full.shortening()), plan)
                 .with(limits.allow(plan) ? CapacityLimits.Use.WITH_RESERVE : situation.use());
-        allocation.move(overflow(full, plan, recovered, percent));
+        allocation
+                .move(overflow(full, plan, recovered, percent))
+                .forEach(left -> allocation.reduceOverload(toPreferred(left)));
         return allocation.plan();
+    }
+
+    /** From any other target, the weights would bring the users back whenever the demand falls. */
+    private Allocation.Users toPreferred(Allocation.Users users) {
+        return users.toward(Allocation.without(
+                users.to(),
+                cdn -> Target.PREFERRED.compare(situation.target(users.region(), cdn), users.source(situation)) < 0));
     }
 
     /** In every region, full targets give up their excess and this percentage of their users. */
@@ -327,7 +338,9 @@ record Rebalancing(Situation situation, CapacityLimits limits, Goals goals, BiCo
 
     /** Whether a difference from the weights is too small for a write of its own. */
     private boolean small(RegionId region, Shares before, Shares after, boolean limited) {
-        int least = limited || goals.pauses() ? Math.min(CHANGE_MIN_BP, situation.failback().stepMaxBp()) : Goals.ROUNDING_BP;
+        int least = limited || goals.pauses()
+                ? Math.min(CHANGE_MIN_BP, situation.failback().stepMaxBp())
+                : Goals.ROUNDING_BP;
         return before.equals(after)
                 || (before.movedTo(after) < least
                         && before.bp().keySet().equals(after.bp().keySet())

@@ -17,6 +17,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -66,21 +67,24 @@ final class ReturnConditions {
                 && !situation.pinned(target.region())
                 && !target.drained()
                 && target.barred().isEmpty()
-                && waits().isEmpty();
+                && waitsFor().isEmpty();
     }
 
-    /** Everything that holds the next step after the hold-down. The decision and its reason both come from this list. */
-    private List<String> waits() {
-        return Stream.of(
-                        waitForHealth(),
-                        awaitsProbesUntil().map(end -> "for more probes" + until(end)),
-                        doubt().map(why -> "because " + why),
-                        waitForWindow(),
-                        stepPauseEnds().filter(any -> !asksFirst()).map(end -> "for the next step" + until(end)),
-                        othersBeginAt().map(end -> "for other regions" + until(end)),
-                        reliefPauseEnds().map(end -> "for a partial move" + until(end)))
-                .flatMap(Optional::stream)
-                .toList();
+    /** What holds the next step after the hold-down. Of several pauses, the one that ends last. The decision and its reason both come from here. */
+    private Optional<String> waitsFor() {
+        return waitForHealth()
+                .or(() -> doubt().map(why -> "because " + why))
+                .or(this::waitForWindow)
+                .or(() -> Stream.of(
+                                stepPauseEnds()
+                                        .filter(any -> !asksFirst())
+                                        .map(end -> Map.entry("for the next step", end)),
+                                awaitsProbesUntil().map(end -> Map.entry("for more probes", end)),
+                                othersBeginAt().map(end -> Map.entry("for other regions", end)),
+                                reliefPauseEnds().map(end -> Map.entry("for a partial move", end)))
+                        .flatMap(Optional::stream)
+                        .max(Map.Entry.comparingByValue())
+                        .map(pause -> pause.getKey() + until(pause.getValue())));
     }
 
     private Optional<String> waitForHealth() {
@@ -93,7 +97,7 @@ final class ReturnConditions {
                         "because it is slow: %.1f times its usual latency, limit %.1f",
                         target.verdict().evidence().latencyFactor(),
                         TargetComparison.LATENCY_LIMIT))
-                : Optional.empty();
+                : Optional.of("until it fails no more than the origin").filter(any -> !works());
     }
 
     private Optional<String> waitForWindow() {
@@ -153,7 +157,8 @@ final class ReturnConditions {
                         .map(clean -> probedEnoughAfter(usableSince));
             default -> Optional.empty();
         };
-        return until.filter(end -> !situation.reached(end));
+        // With errors of the origin, no verdict lasts. OriginErrors requires as many probes instead.
+        return until.filter(end -> !situation.reached(end) && !relievesFailingOrigin());
     }
 
     private Instant probedEnoughAfter(Instant start) {
@@ -312,12 +317,18 @@ final class ReturnConditions {
 
     /** Whether its verdict lets users return. */
     boolean healthyEnough() {
-        return target.healthy() || slowButNeeded();
+        return target.healthy() || slowButNeeded() || relievesFailingOrigin();
+    }
+
+    /** Whether users are on an origin, and its errors are the only ones of this edge. They may end only when users leave it. */
+    private boolean relievesFailingOrigin() {
+        return situation.originStandsIn(target.region()) && OriginErrors.explain(target);
     }
 
     /** Whether this moment counts for its hold-down. */
     boolean clean() {
-        return healthyEnough() && !fails(CLEAN_ALPHA);
+        return (healthyEnough() && !fails(CLEAN_ALPHA))
+                || (situation.originStandsIn(target.region()) && OriginErrors.mayExplain(target));
     }
 
     /** Whether more requests fail than normal (5 × baseline, at least 1 %), with this probability of an error. */
@@ -446,7 +457,7 @@ final class ReturnConditions {
 
     /** Whether health and latency of the CDN allow more users. */
     private boolean works() {
-        return healthyEnough() && !fails(STEP_ALPHA) && !slow();
+        return ((healthyEnough() && !fails(STEP_ALPHA)) || relievesFailingOrigin()) && !slow();
     }
 
     /** Whether the configured window for returns is open. Without a window it always is. */
@@ -481,7 +492,7 @@ final class ReturnConditions {
         TargetState state = target.state();
         String held = Shares.percent(target.heldBp());
         if (target.returning()) {
-            return Optional.of(target + " returns in steps, now " + held + waiting(waits()));
+            return Optional.of(target + " returns in steps, now " + held + waiting(waitsFor()));
         }
         if (!(state instanceof TargetState.Away left)) {
             return Optional.empty();
@@ -497,10 +508,9 @@ final class ReturnConditions {
         if (over(left)) {
             return Optional.of(target
                     + (target.remembered().afterFault() ? " has completed its hold-down" : " gets its users in steps")
-                    + waiting(waits()));
+                    + waiting(waitsFor()));
         }
-        return Optional.of(
-                away + holdDown(left) + waiting(waitForWindow().stream().toList()));
+        return Optional.of(away + holdDown(left) + waiting(waitForWindow()));
     }
 
     private String holdDown(TargetState.Away left) {
@@ -517,8 +527,8 @@ final class ReturnConditions {
                 });
     }
 
-    private static String waiting(List<String> waits) {
-        return waits.isEmpty() ? "" : ", waiting " + String.join(", and ", waits);
+    private static String waiting(Optional<String> wait) {
+        return wait.map(text -> ", waiting " + text).orElse("");
     }
 
     private String whySlow() {

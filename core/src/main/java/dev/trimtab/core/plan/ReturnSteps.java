@@ -158,11 +158,16 @@ record ReturnSteps(Situation situation, CapacityLimits limits, Goals goals, BiCo
             return Shares.WHOLE;
         }
         // A returning target has no users if its first step was withdrawn.
-        boolean first = (to.state() instanceof TargetState.Out && to.heldBp() < situation.failback().firstStepBp())
+        boolean first = (to.state() instanceof TargetState.Out
+                        && to.heldBp() < situation.failback().firstStepBp())
                 || (to.returning() && to.heldBp() == 0);
-        int next = Math.min(goals.fullBp(to), first ? situation.failback().firstStepBp() : to.heldBp() + situation.failback().stepMaxBp());
-        // A slow CDN takes only the users of origins. Those of a healthy CDN would leave it again.
-        return to.verdict().slowOnly() ? Math.min(next, to.heldBp() + situation.onOriginsBp(to.region())) : next;
+        int next = Math.min(
+                goals.fullBp(to),
+                first
+                        ? situation.failback().firstStepBp()
+                        : to.heldBp() + situation.failback().stepMaxBp());
+        // A CDN that is not healthy takes only the users of origins. Those of a healthy CDN would leave it again.
+        return to.healthy() ? next : Math.min(next, to.heldBp() + situation.onOriginsBp(to.region()));
     }
 
     /**

@@ -1,6 +1,8 @@
 package dev.trimtab.core.plan;
 
 import dev.trimtab.core.gate.OriginGate;
+import dev.trimtab.core.health.Attribution;
+import dev.trimtab.core.health.Evidence;
 import dev.trimtab.core.health.HealthState;
 import dev.trimtab.core.health.Verdict;
 import dev.trimtab.core.health.Vote;
@@ -11,6 +13,8 @@ import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.name.Shares;
 import dev.trimtab.core.spec.CdnKind;
 import dev.trimtab.core.spec.CdnSpec;
+import dev.trimtab.core.spec.ProbeKind;
+import dev.trimtab.core.spec.ProbeSpec;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -27,6 +31,7 @@ record Target(Situation situation, RegionId region, CdnId cdn) {
             Comparator.comparingInt(Target::weight).thenComparing(Target::cdn, Comparator.reverseOrder());
 
     private static final Duration LONG_OUTAGE = Duration.ofMinutes(5);
+    private static final Duration STEADY_AFTER = Duration.ofMinutes(1);
 
     TargetStates.Key key() {
         return new TargetStates.Key(region, cdn);
@@ -158,6 +163,30 @@ record Target(Situation situation, RegionId region, CdnId cdn) {
         return edge() && servesNothing() && situation.reached(verdict().since().plus(LONG_OUTAGE));
     }
 
+    /**
+     * Whether it is an UNHEALTHY edge whose fault neither spreads nor ends, and that serves at least half of the pages. Each failure
+     * counts as one of a page: of two application probes and two cached objects, only one probe may fail.
+     */
+    boolean servesHalfOfPages() {
+        Evidence evidence = verdict().evidence();
+        return unhealthyEdge()
+                && !servesNothing()
+                && verdict().attribution() != Attribution.TARGET_DNS
+                && evidence.passedInARow() == 0
+                && situation.reached(NewOutage.allProbedAt(situation, verdict()).plus(STEADY_AFTER))
+                && Math.max(evidence.last().ratio(), evidence.present().ratio()) <= applicationProbesRatio() / 2;
+    }
+
+    private double applicationProbesRatio() {
+        return situation.spec().probes().values().stream()
+                .filter(probe -> situation.name().probes().contains(probe.id()))
+                .map(ProbeSpec::kind)
+                .filter(kind -> kind.userPath() && kind.runsOn(CdnKind.EDGE))
+                .mapToInt(kind -> kind == ProbeKind.APPLICATION ? 1 : 0)
+                .average()
+                .orElse(0);
+    }
+
     boolean usable() {
         return verdict().state().usable();
     }
@@ -211,13 +240,14 @@ record Target(Situation situation, RegionId region, CdnId cdn) {
         return state() instanceof TargetState.In;
     }
 
-    /** Whether an origin without weight has not failed since its gate opened. Behind the closed gate, its probes fail on good days, too. */
-    boolean outOnlyForGate() {
-        return spec().gated()
+    /** Whether it has neither weight nor users, and its probes say nothing about it: its gate is not open, or they have failed since before it opened. */
+    boolean hiddenByGate() {
+        OriginGate gate = situation.gates().get(cdn);
+        return gate != null
                 && weight() == 0
-                && state() instanceof TargetState.Out out
-                && !(situation.gates().get(cdn) instanceof OriginGate.Open open
-                        && out.since().isAfter(open.provenAt()));
+                && heldBp() == 0
+                && (!(gate instanceof OriginGate.Open open)
+                        || (unhealthy() && !verdict().since().isAfter(open.provenAt())));
     }
 
     boolean returning() {

@@ -77,6 +77,10 @@ public final class TargetMemory {
         if (drain.isPresent()) {
             return remembered.with(new TargetState.Drained(drain.get().id(), outDuringDrain(target)));
         }
+        if (target.hiddenByGate()) {
+            // It could never complete a hold-down. It gets users only after a new proof through the open gate.
+            return remembered.with(new TargetState.In());
+        }
         int after = afterBp(target);
         if (target.unhealthy() && (belowFullShare(target) || loses(target, Why.FAILOVER))) {
             return sameFault(target)

@@ -93,6 +93,7 @@ public record UnverifiedTargets(
 
     private boolean mayWork(TargetStates.Key target) {
         return !avoided.contains(target)
+                && !servingNothing.contains(target)
                 && !failing.getOrDefault(target.region(), new TreeSet<>()).contains(target.cdn());
     }
 
