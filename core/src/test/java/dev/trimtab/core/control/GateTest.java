@@ -64,6 +64,15 @@ class GateTest {
     }
 
     @Test
+    void failures_behind_a_closed_gate_are_not_remembered_as_a_fault() {
+        World world = new World().with(origin(GATED));
+        world.fail(ORIGIN, FailureClass.CONNECT);
+        world.run(Duration.ofSeconds(40));
+
+        assertThat(world.view().targetStates().allIn()).isTrue();
+    }
+
+    @Test
     void a_rule_that_keeps_a_gate_closed_is_shown_as_the_reason() {
         World world = new World().with(origin(GATED));
         world.fail(ORIGIN, FailureClass.CONNECT);

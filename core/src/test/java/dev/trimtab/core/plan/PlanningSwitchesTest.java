@@ -152,6 +152,7 @@ class PlanningSwitchesTest {
         bench.says(A, State.DEGRADED, 0);
         bench.after(Duration.ofMinutes(30));
         assertThat(bench.share(A)).isEqualTo(1_100);
+        assertThat(bench.reasons).contains("waiting until it is healthy");
     }
 
     @Test
