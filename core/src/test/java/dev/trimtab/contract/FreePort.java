@@ -4,35 +4,64 @@ import java.io.IOException;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.ServerSocket;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Queue;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.stream.IntStream;
 
-/** Finds loopback ports for servers that are started later. */
+/**
+ * Finds loopback ports for servers that are started later.
+ *
+ * <p>Several test processes run at once, and a port looks free to all of them until its server listens. So a process takes
+ * ports only from blocks that it owns. It owns a block by keeping the block's first port bound until the process ends.
+ */
 public final class FreePort {
-    /** Below the range that the kernel uses for outgoing connections, so that none of them takes the port first. */
-    private static final int FIRST = 20_000;
+    /** The blocks end below the ports of the demo, and below those that the kernel uses for outgoing connections. */
+    private static final int FIRST = 11_000;
 
-    private static final int COUNT = 10_000;
-    private static final Set<Integer> GIVEN = ConcurrentHashMap.newKeySet();
+    private static final int BLOCKS = 180;
+    private static final int BLOCK_SIZE = 50;
+    private static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();
+
+    /** Referenced so that the garbage collector does not close them. */
+    private static final List<DatagramSocket> OWNED = new ArrayList<>();
+
+    private static final Queue<Integer> UNUSED = new ArrayDeque<>();
 
     private FreePort() {}
 
-    /** A port that is free for TCP and UDP and has not been returned before. */
-    public static int any() {
-        for (int attempt = 0; attempt < COUNT; attempt++) {
-            int port = FIRST + ThreadLocalRandom.current().nextInt(COUNT);
-            if (GIVEN.add(port) && free(port)) {
-                return port;
+    /** A port that is free for TCP and UDP, and that no running test process has been given. */
+    public static synchronized int any() {
+        while (UNUSED.isEmpty()) {
+            int first = ownAnotherBlock();
+            IntStream.range(first + 1, first + BLOCK_SIZE)
+                    .filter(FreePort::free)
+                    .forEach(UNUSED::add);
+        }
+        return UNUSED.remove();
+    }
+
+    /** Starts at a random block, because servers of a process that has just ended may still use its ports. */
+    private static int ownAnotherBlock() {
+        int start = ThreadLocalRandom.current().nextInt(BLOCKS);
+        for (int tried = 1; ; tried++) {
+            int first = FIRST + (start + tried) % BLOCKS * BLOCK_SIZE;
+            try {
+                OWNED.add(new DatagramSocket(first, LOOPBACK));
+                return first;
+            } catch (IOException taken) {
+                if (tried == BLOCKS) {
+                    throw new IllegalStateException("no free block of ports; this process owns " + OWNED.size(), taken);
+                }
             }
         }
-        throw new IllegalStateException("no free port between " + FIRST + " and " + (FIRST + COUNT));
     }
 
     private static boolean free(int port) {
-        InetAddress loopback = InetAddress.getLoopbackAddress();
-        try (ServerSocket tcp = new ServerSocket(port, 1, loopback);
-                DatagramSocket udp = new DatagramSocket(port, loopback)) {
+        try (ServerSocket tcp = new ServerSocket(port, 1, LOOPBACK);
+                DatagramSocket udp = new DatagramSocket(port, LOOPBACK)) {
             return tcp.isBound() && udp.isBound();
         } catch (IOException taken) {
             return false;
