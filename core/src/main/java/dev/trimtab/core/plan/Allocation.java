@@ -49,6 +49,16 @@ final class Allocation {
             return new Users(region, from, bp, others);
         }
 
+        /** With only some of their targets. */
+        Users onlyTo(Situation situation, Predicate<Target> allowed) {
+            return toward(without(to, cdn -> !allowed.test(situation.target(region, cdn))));
+        }
+
+        /** All targets that they may go to, the best first. */
+        Stream<Target> destinations(Situation situation) {
+            return to.stream().flatMap(List::stream).map(cdn -> situation.target(region, cdn));
+        }
+
         /** Without the targets for which users of the same region wait: these can take any room there themselves. */
         private Users avoiding(List<Users> waiting) {
             List<CdnId> awaited = waiting.stream()
@@ -301,9 +311,7 @@ final class Allocation {
     /** Leaves out failing edges, and sorry pages, which have no verdict. */
     private List<Users> toWorkingTargets(List<Users> all) {
         return all.stream()
-                .map(users -> users.toward(without(
-                        users.to(),
-                        cdn -> !situation.target(users.region(), cdn).usable())))
+                .map(users -> users.onlyTo(situation, Target::usable))
                 .toList();
     }
 
@@ -324,26 +332,12 @@ final class Allocation {
         return stillThere(waiting);
     }
 
-    /** Leaves out all targets but the edges that are not down. */
-    Users toEdges(Users users) {
-        return users.toward(without(users.to(), cdn -> {
-            Target to = situation.target(users.region(), cdn);
-            return !to.edge() || to.unhealthy();
-        }));
-    }
-
     /** Where a cache, or a better one, has yet to warm up, waiting makes room without the headroom. In a long outage, that is too slow. */
     private Users toBestCaches(Users users) {
-        List<Target> cold = users.to().stream()
-                .flatMap(List::stream)
-                .map(cdn -> situation.target(users.region(), cdn))
-                .filter(to -> !to.warmEdge())
-                .toList();
-        return users.toward(without(users.to(), cdn -> {
-            Target to = situation.target(users.region(), cdn);
-            boolean ready = users.source(situation).longDead() ? to.edge() : to.warmEdge();
-            return !ready || cold.stream().anyMatch(other -> other.cachesBetterThan(to));
-        }));
+        List<Target> cold =
+                users.destinations(situation).filter(to -> !to.warmEdge()).toList();
+        Predicate<Target> ready = users.source(situation).longDead() ? Target::edge : Target::warmEdge;
+        return users.onlyTo(situation, ready.and(to -> cold.stream().noneMatch(other -> other.cachesBetterThan(to))));
     }
 
     private Users usersOf(Target from, List<List<CdnId>> to) {
@@ -355,12 +349,12 @@ final class Allocation {
         return origin.regions().stream()
                 .flatMap(situation::targets)
                 .filter(from -> from.spec().cache().isPresent() && !from.leaving())
-                .map(from -> usersOf(from, without(others.apply(from), cdn -> {
-                    Target to = situation.target(from.region(), cdn);
-                    return !to.cachesBetterThan(from)
-                            || !to.warmEdge()
-                            || to.inAllRegions().anyMatch(Target::leaving);
-                })));
+                .map(from -> usersOf(from, others.apply(from))
+                        .onlyTo(
+                                situation,
+                                to -> to.cachesBetterThan(from)
+                                        && to.warmEdge()
+                                        && to.inAllRegions().noneMatch(Target::leaving)));
     }
 
     private List<Users> makeRoom(List<Users> waiting, CapacityLimits.Limit limit, Stream<Users> others) {
@@ -404,9 +398,7 @@ final class Allocation {
 
     /** A few users stay on an edge if the others can only go to an origin. Otherwise the rule {@code live-edge} could hold all moves. */
     private Users keepingAnEdge(Users users) {
-        Predicate<CdnId> edge = cdn -> situation.target(users.region(), cdn).edge();
-        boolean onlyToOrigins = without(users.to(), edge.negate()).isEmpty();
-        return onlyToOrigins && edge.test(users.from().orElseThrow())
+        return users.source(situation).edge() && users.destinations(situation).noneMatch(Target::edge)
                 ? users.left(Math.max(0, users.bp() - CapacityLimits.TRICKLE_BP))
                 : users;
     }
@@ -464,17 +456,15 @@ final class Allocation {
             return;
         }
         CdnId on = users.from().orElseThrow();
-        for (CdnId cdn : users.to().stream().flatMap(List::stream).toList()) {
-            Target to = situation.target(users.region(), cdn);
+        for (Target to : users.destinations(situation).toList()) {
             Allocation other = with(use);
-            other.move(users.region(), Optional.of(on), cdn, users.bp());
+            other.move(users.region(), Optional.of(on), to.cdn(), users.bp());
             if (to.availableEdge()
-                    && !to.showsErrors()
-                    && SignalGate.holds(to).isEmpty()
+                    && to.readyForMore()
                     && limits.allowAtOrigins(shares, other.shares)
                     && limits.overloadBp(other.shares) + CLEARLY_MORE_BP <= limits.overloadBp(shares)) {
                 shares.putAll(other.shares);
-                on = cdn;
+                on = to.cdn();
             }
         }
     }

@@ -122,9 +122,7 @@ record Destinations(Situation situation, RegionId region, Planner.Refused refuse
             return Rank.DOUBTFUL;
         }
         if (to.edge() && to.ending()) {
-            boolean faultless =
-                    to.healthy() && !to.showsErrors() && SignalGate.errors(to).isEmpty();
-            return faultless && !to.lastDayBegun() ? Rank.ENDING : Rank.DOUBTFUL;
+            return to.faultless() && !to.lastDayBegun() ? Rank.ENDING : Rank.DOUBTFUL;
         }
         if (in && to.weight() > 0 && !to.sorryPage() && !to.ending()) {
             return Rank.IN_USE;

@@ -109,10 +109,8 @@ record GoalShares(Situation situation, Plan plan, boolean limited, boolean enoug
     private static Allocation.Users toOtherEdges(Target from, int bp, Refused refused) {
         Situation situation = from.situation();
         RegionId region = from.region();
-        List<List<CdnId>> edges = Allocation.without(
-                takers(situation, region, refused),
-                cdn -> !situation.target(region, cdn).edge());
-        return new Allocation.Users(region, Optional.of(from.cdn()), bp, edges);
+        return new Allocation.Users(region, Optional.of(from.cdn()), bp, takers(situation, region, refused))
+                .onlyTo(situation, Target::edge);
     }
 
     private static GoalShares divided(

@@ -166,9 +166,7 @@ final class Goals {
 
     /** An edge with a limit does not: its room may be needed in another region. */
     private static boolean takesAnyShare(Target to) {
-        boolean faultless =
-                to.healthy() && !to.showsErrors() && SignalGate.holds(to).isEmpty();
-        return faultless
+        return to.readyForMore()
                 && to.edge()
                 && to.in()
                 && !to.ending()

@@ -195,7 +195,7 @@ public final class Planner {
         if ((why == Why.FIRST) != situation.current().isEmpty()) {
             return Optional.empty();
         }
-        if (CAN_WAIT.contains(why) && removed.delay(why)) {
+        if (CAN_WAIT.contains(why) && removed.haveUsers() && removed.delay(why, base())) {
             return Optional.empty();
         }
         Optional<Proposal> proposed = switch (why) {
@@ -225,7 +225,7 @@ public final class Planner {
 
     private Optional<Proposal> rebalancing(Refused refused) {
         Optional<Proposal> moves = removed.haveUsers()
-                ? removed.leave(refused)
+                ? removed.leave(refused, goals.base(refused))
                 : new Rebalancing(situation, limits, goals, this::note).propose(refused);
         return moves.or(() -> split.isPresent() ? split.get().end(refused, this::note) : intoDefault(refused));
     }
@@ -464,7 +464,7 @@ public final class Planner {
         }
         List<Allocation.Users> stay = new ArrayList<>();
         for (Allocation.Users users : left) {
-            Allocation.Users toEdges = allocation.toEdges(users);
+            Allocation.Users toEdges = users.onlyTo(situation, to -> to.edge() && !to.unhealthy());
             boolean mustLeave = why == Why.FAILOVER
                     || (why == Why.OPERATOR && users.source(situation).unhealthy());
             if (toEdges.to().isEmpty() || !mustLeave) {

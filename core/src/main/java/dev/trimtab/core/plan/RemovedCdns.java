@@ -28,7 +28,7 @@ record RemovedCdns(Situation situation, CapacityLimits limits, BiConsumer<Region
         List<String> waits = new ArrayList<>();
         RemovedCdns removed = new RemovedCdns(
                 situation, situation.limits(), (where, text) -> waits.add(text + " in region " + where));
-        if (removed.delay(Why.REBALANCE) || removed.awaitVerdict()) {
+        if (removed.delay(Why.REBALANCE, removed.emptied(Refused.NOTHING)) || removed.awaitVerdict()) {
             return new Planner.Failover(List.of(), Optional.of(waits.getFirst()));
         }
         List<List<CdnId>> to = removed.destinations(region, Refused.NOTHING);
@@ -55,7 +55,9 @@ record RemovedCdns(Situation situation, CapacityLimits limits, BiConsumer<Region
                 .toList();
         Allocation withinRules = new Allocation(situation, limits.and(rules), current);
         withinRules.moveWithRoom(
-                usersIn(current, refused).stream().map(this::toWorkingTargets).toList(),
+                usersIn(current, refused).stream()
+                        .map(users -> users.onlyTo(situation, to -> !to.sorryPage() && !to.mayStillFail()))
+                        .toList(),
                 full -> Overflow.insteadOf(full, refused, Recovered.ALLOWED));
         Allocation allocation = new Allocation(situation, limits, withinRules.plan());
         List<Allocation.Users> left = allocation.move(usersIn(withinRules.plan(), refused));
@@ -74,13 +76,6 @@ record RemovedCdns(Situation situation, CapacityLimits limits, BiConsumer<Region
                         .forEach(cdn -> all.add(new Allocation.Users(
                                 region, Optional.of(cdn), shares.of(cdn), destinations(region, refused)))));
         return all;
-    }
-
-    private Allocation.Users toWorkingTargets(Allocation.Users users) {
-        return users.toward(Allocation.without(users.to(), cdn -> {
-            Target to = situation.target(users.region(), cdn);
-            return to.sorryPage() || to.mayStillFail();
-        }));
     }
 
     /** Even with a cold cache, an edge loads a full origin less than direct users do. */
@@ -162,12 +157,10 @@ record RemovedCdns(Situation situation, CapacityLimits limits, BiConsumer<Region
     /**
      * Whether a move that can wait does so, because its write would send these users to a failing or full target. A rebalancing
      * is their own move, and {@link #leave} checks its capacity.
+     *
+     * @param without see {@link #emptied}
      */
-    boolean delay(Why why) {
-        if (!haveUsers()) {
-            return false;
-        }
-        Plan without = emptied(Refused.NOTHING);
+    boolean delay(Why why, Plan without) {
         return lastThatWork(without) || (why != Why.REBALANCE && lackCapacity(without));
     }
 
@@ -218,9 +211,8 @@ record RemovedCdns(Situation situation, CapacityLimits limits, BiConsumer<Region
     }
 
     /** A write for these users alone. It waits until the targets have been probed and have capacity, unless they never will. */
-    Optional<Proposal> leave(Refused refused) {
+    Optional<Proposal> leave(Refused refused, Plan without) {
         Plan same = situation.published();
-        Plan without = emptied(refused);
         // If a rule holds their best move, they are better off where they are.
         if ((!refused.equals(Refused.NOTHING) && overloads(without))
                 || awaitVerdict()

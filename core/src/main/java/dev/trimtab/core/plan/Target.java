@@ -214,6 +214,16 @@ record Target(Situation situation, RegionId region, CdnId cdn) {
         return (is(Verdict.State.DEGRADED) && !returns().withoutErrors()) || downIn().isPresent();
     }
 
+    /** Whether it is HEALTHY, and neither one network nor a signal shows errors. */
+    boolean faultless() {
+        return healthy() && !showsErrors() && SignalGate.errors(this).isEmpty();
+    }
+
+    /** Whether it is faultless, and all its signals allow more users. */
+    boolean readyForMore() {
+        return faultless() && SignalGate.holds(this).isEmpty();
+    }
+
     /** A network in which it is down for all agents. */
     Optional<Network> downIn() {
         TreeMap<Network, Boolean> down = new TreeMap<>();

@@ -1,0 +1,112 @@
+package dev.trimtab.core.plan;
+
+import dev.trimtab.core.name.CdnId;
+import dev.trimtab.core.name.RegionId;
+import dev.trimtab.core.plan.Overflow.Recovered;
+import dev.trimtab.core.plan.Planner.Refused;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+
+/** How many users leave targets that are above their limits. {@link Overflow} says where they may go, {@link Rebalancing} when. */
+record Overloads(Situation situation, CapacityLimits limits) {
+    /** Targets above their limits give up as many users as they must, as far as others have room for them. */
+    Plan relieve(Refused refused, Plan plan, Recovered recovered) {
+        // Freeing a reserve is not urgent. Right after another change, it would only correct that one.
+        if (limits.allow(plan) && situation.changedLately()) {
+            return plan;
+        }
+        List<CapacityLimits.Limit> exceeded = limits.exceeded(plan);
+        Refused full = refused.withFull(exceeded);
+        Plan best = plan;
+        int bestPercent = 0;
+        // Where one region has no room, the others give up more. The least percentage that does it: by tens, then
+        // exactly.
+        for (int percent = situation.oneAnswer() ? 100 : 0;
+                percent <= 100 && excess(exceeded, best) > 0;
+                percent += 10) {
+            Plan next = shedding(full, plan, recovered, percent);
+            if (excess(exceeded, next) < excess(exceeded, best)) {
+                best = next;
+                bestPercent = percent;
+            }
+        }
+        for (int percent = bestPercent - 9; percent > 0 && percent < bestPercent && !situation.oneAnswer(); percent++) {
+            Plan next = shedding(full, plan, recovered, percent);
+            if (excess(exceeded, next) <= excess(exceeded, best)) {
+                return next;
+            }
+        }
+        return best;
+    }
+
+    /** The plan after the {@link #overflow} has left. Freeing a reserve is not worth another one's reserve. */
+    private Plan shedding(Refused full, Plan plan, Recovered recovered, int percent) {
+        Allocation allocation = new Allocation(situation, limits.and(full.shortening()), plan)
+                .with(limits.allow(plan) ? CapacityLimits.Use.WITH_RESERVE : situation.use());
+        allocation
+                .move(overflow(full, plan, recovered, percent))
+                .forEach(left -> allocation.reduceOverload(toPreferred(left)));
+        return allocation.plan();
+    }
+
+    /** From any other target, the weights would bring the users back whenever the demand falls. */
+    private Allocation.Users toPreferred(Allocation.Users users) {
+        return users.onlyTo(situation, to -> Target.PREFERRED.compare(to, users.source(situation)) >= 0);
+    }
+
+    /** In every region, full targets give up their excess and this percentage of their users. */
+    List<Allocation.Users> overflow(Refused full, Plan plan, Recovered recovered, int percent) {
+        TreeMap<TargetStates.Key, Allocation.Users> leaving = new TreeMap<>();
+        for (CapacityLimits.Limit limit : limits.exceeded(plan)) {
+            double part = Math.min(1, limits.excess(limit, plan) + percent / 100.0);
+            for (RegionId region : limit.regions()) {
+                Target from = situation.target(region, limit.cdn());
+                Predicate<Target> worse = other -> (limit.allows(plan) && onlyForOverload(other))
+                        || errorsOutweighOverload(limits.excess(limit, plan), from, other);
+                List<List<CdnId>> to = Allocation.without(
+                        Overflow.insteadOf(from, full, recovered), cdn -> worse.test(situation.target(region, cdn)));
+                int users = (int) Math.ceil(plan.in(region).of(limit.cdn()) * part);
+                leaving.merge(
+                        new TargetStates.Key(region, limit.cdn()),
+                        new Allocation.Users(region, Optional.of(limit.cdn()), users, returningLast(region, to)),
+                        (one, other) -> one.bp() > other.bp() ? one : other);
+            }
+        }
+        return List.copyOf(leaving.values());
+    }
+
+    /** Within each group, a CDN that returns after a fault comes last. So it keeps to its steps while its equals have room. */
+    private List<List<CdnId>> returningLast(RegionId region, List<List<CdnId>> groups) {
+        Predicate<CdnId> returns = cdn -> {
+            Target to = situation.target(region, cdn);
+            return to.returning() && to.remembered().afterFault();
+        };
+        return Allocation.withLastInEach(groups, returns);
+    }
+
+    /** Whether a target takes users only of one that is above its limit, not of one that is in its reserve. */
+    private static boolean onlyForOverload(Target to) {
+        return !to.edge()
+                || !to.rested()
+                || (!to.in() && !to.returns().open())
+                || (to.failsPartly() && !to.returns().withoutErrors())
+                || to.inAllRegions().anyMatch(there -> there.state() instanceof TargetState.Eased && !there.rested())
+                || SignalGate.holds(to).isPresent();
+    }
+
+    /** Where a provider holds one answer, all users move. The destination's errors may then affect more of them than the overload. */
+    private boolean errorsOutweighOverload(double excess, Target from, Target to) {
+        return situation.oneAnswer()
+                && SignalGate.errors(to).isPresent()
+                && SignalGate.errorRatio(to) > excess + SignalGate.errorRatio(from);
+    }
+
+    /** The sum of {@link CapacityLimits#excess}. */
+    double excess(List<CapacityLimits.Limit> exceeded, Plan plan) {
+        return exceeded.stream()
+                .mapToDouble(limit -> limits.excess(limit, plan))
+                .sum();
+    }
+}
