@@ -1,5 +1,11 @@
-package dev.trimtab.decisions;
+package dev.trimtab.decisions.shares;
 
+import static dev.trimtab.decisions.shares.Runs.alarms;
+import static dev.trimtab.decisions.shares.Runs.lastShares;
+import static dev.trimtab.decisions.shares.Runs.lastSharesAt;
+import static dev.trimtab.decisions.shares.Runs.lastSharesIn;
+import static dev.trimtab.decisions.shares.Runs.allShares;
+import static dev.trimtab.decisions.shares.Runs.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimtab.decisions.cases.CaseText;
@@ -24,7 +30,7 @@ class NoGoodTargetTest {
 
     @Test
     void a_cdn_with_one_broken_page_serves_those_who_fit_nowhere_else_until_another_one_recovers() {
-        assertThat(shares(SMALL_ORIGIN + """
+        assertThat(allShares(SMALL_ORIGIN + """
                 1m fail a 100% * only=page3
                 5m fail b 100% *
                 12m fail b 0% *
@@ -35,8 +41,8 @@ class NoGoodTargetTest {
     }
 
     @Test
-    void it_also_takes_the_users_of_a_sorry_page() {
-        assertThat(shares(SMALL_ORIGIN + """
+    void a_cdn_with_one_broken_page_takes_the_users_of_a_sorry_page() {
+        assertThat(allShares(SMALL_ORIGIN + """
                 static s
                 1m fail a 100% *
                 1m fail b 100% *
@@ -47,8 +53,8 @@ class NoGoodTargetTest {
     }
 
     @Test
-    void it_also_takes_users_while_the_only_working_cdn_is_drained() {
-        assertThat(shares("""
+    void a_cdn_with_one_broken_page_takes_users_while_the_only_working_cdn_is_drained() {
+        assertThat(allShares("""
                 settings default probes=3
                 edge a weight=50
                 edge b weight=50
@@ -61,8 +67,8 @@ class NoGoodTargetTest {
     }
 
     @Test
-    void it_takes_no_users_of_a_cdn_with_short_outages() {
-        assertThat(shares("""
+    void a_cdn_with_one_broken_page_takes_no_users_of_a_cdn_with_short_outages() {
+        assertThat(allShares("""
                 settings default probes=3
                 edge a weight=50
                 edge b weight=50
@@ -77,8 +83,8 @@ class NoGoodTargetTest {
     }
 
     @Test
-    void with_one_answer_it_needs_room_for_all_users() {
-        assertThat(shares("""
+    void with_one_answer_a_cdn_with_one_broken_page_needs_room_for_all_users() {
+        assertThat(allShares("""
                 settings default probes=3
                 provider dns1 rfc2136
                 edge a weight=50 capacity=10%
@@ -93,7 +99,7 @@ class NoGoodTargetTest {
 
     @Test
     void a_cdn_at_which_most_pages_are_broken_gets_no_users() {
-        assertThat(shares(SMALL_ORIGIN + """
+        assertThat(allShares(SMALL_ORIGIN + """
                 1m fail a 100% * only=page2
                 1m fail a 100% * only=page3
                 5m fail b 100% *
@@ -105,7 +111,7 @@ class NoGoodTargetTest {
     @CsvSource({"5, 5, a", "10, 3, o", "30, 15, o"})
     void users_return_from_the_origin_if_the_cdn_has_only_the_errors_of_the_origin(
             int atCdn, int atOrigin, String serving) {
-        assertThat(shares("""
+        assertThat(allShares("""
                 edge a weight=100
                 origin o
                 1m fail a 100%% *
@@ -118,7 +124,7 @@ class NoGoodTargetTest {
 
     @Test
     void errors_of_the_origin_do_not_excuse_twice_as_many_of_a_cdn() {
-        assertThat(shares("""
+        assertThat(allShares("""
                 edge a weight=100
                 origin o
                 1m fail a 100% *
@@ -132,7 +138,7 @@ class NoGoodTargetTest {
 
     @Test
     void a_failover_prefers_a_cdn_with_the_errors_of_the_origin_to_that_origin() {
-        assertThat(shares("""
+        assertThat(allShares("""
                 settings default scheduled=true
                 edge a weight=50
                 edge b weight=50
@@ -150,7 +156,7 @@ class NoGoodTargetTest {
     @ParameterizedTest
     @CsvSource({"20, a", "80, b"})
     void with_one_answer_users_leave_a_small_cdn_only_for_a_much_larger_one(int capacity, String serving) {
-        assertThat(shares("""
+        assertThat(allShares("""
                 provider dns1 rfc2136
                 edge a weight=70 capacity=90%%
                 edge b weight=30 capacity=%d%%
@@ -162,7 +168,7 @@ class NoGoodTargetTest {
 
     @Test
     void with_one_answer_a_larger_cdn_is_not_worth_an_overloaded_origin() {
-        assertThat(shares("""
+        assertThat(allShares("""
                 provider dns1 rfc2136
                 edge a weight=70
                 edge b weight=30 capacity=60% warm=95% cold=90%
@@ -175,7 +181,7 @@ class NoGoodTargetTest {
 
     @Test
     void with_one_answer_users_do_not_follow_the_demand_between_two_small_cdns() {
-        assertThat(shares("""
+        assertThat(allShares("""
                 provider dns1 rfc2136
                 edge a weight=70 capacity=60%
                 edge b weight=30 capacity=85%
@@ -189,7 +195,7 @@ class NoGoodTargetTest {
 
     @Test
     void with_one_answer_a_failover_avoids_a_far_too_small_cdn() {
-        assertThat(shares("""
+        assertThat(allShares("""
                 provider dns1 rfc2136
                 edge a weight=70
                 edge b weight=30 capacity=20%
@@ -213,15 +219,5 @@ class NoGoodTargetTest {
                 """.formatted(errorsNow)).refused())
                 .hasSize(refusals)
                 .allSatisfy(refusal -> assertThat(refusal.reason()).contains("b has many errors"));
-    }
-
-    private static List<Map<String, Integer>> shares(String text) {
-        return run(text).shares().stream()
-                .<Map<String, Integer>>map(Trace.Answer::bp)
-                .toList();
-    }
-
-    private static Trace run(String text) {
-        return Judge.run(CaseText.read("region default 100%\n" + text));
     }
 }

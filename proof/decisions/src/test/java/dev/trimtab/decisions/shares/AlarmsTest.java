@@ -1,0 +1,184 @@
+package dev.trimtab.decisions.shares;
+
+import static dev.trimtab.decisions.shares.Runs.alarms;
+import static dev.trimtab.decisions.shares.Runs.lastShares;
+import static dev.trimtab.decisions.shares.Runs.lastSharesAt;
+import static dev.trimtab.decisions.shares.Runs.lastSharesIn;
+import static dev.trimtab.decisions.shares.Runs.allShares;
+import static dev.trimtab.decisions.shares.Runs.run;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.trimtab.decisions.cases.CaseText;
+import dev.trimtab.decisions.rules.Judge;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Which cause an alarm names when users cannot move. */
+@Tag("slow")
+class AlarmsTest {
+    @Test
+    void an_alarm_does_not_call_an_origin_behind_its_gate_full() {
+        assertThat(alarms("""
+                edge a weight=50
+                edge b weight=50
+                origin o gate
+                1m fail a 100% *
+                1m fail b 100% *
+                end 2m
+                """))
+                .contains("o works, but may take no users (the gate reported open")
+                .doesNotContain("are full");
+    }
+
+    @Test
+    void an_alarm_reports_no_move_from_a_standby_that_had_no_users() {
+        assertThat(alarms("""
+                settings default probes=2
+                edge a weight=100
+                edge b
+                0s automation recommend
+                1m fail b 100% *
+                10m fail a 100% *
+                end 11m
+                """)).contains("no other CDN works").doesNotContain("after taking the users");
+    }
+
+    @Test
+    void no_event_calls_a_failover_unblocked_while_another_cause_blocks_it() {
+        assertThat(alarms("""
+                edge a weight=50
+                edge b weight=50 capacity=60%
+                1m fail a 100% *
+                5m fail b 100% *
+                end 15m
+                """)).contains("another cause now blocks").doesNotContain("no longer blocked");
+    }
+
+    @Test
+    void a_refused_pin_is_not_blamed_for_users_on_a_dead_edge() {
+        assertThat(alarms("""
+                edge a
+                edge b
+                edge c weight=10 capacity=50%
+                0s remove b
+                0s pin p1 * a=80%,b=20% until 20m
+                0s fail a 100% *
+                end 3m
+                """)).contains("the CDNs that work are full").doesNotContain("unpin");
+    }
+
+    @Test
+    void a_refused_pin_does_not_hide_the_older_one_that_keeps_users() {
+        assertThat(alarms("""
+                edge a weight=50
+                edge b weight=50
+                edge c weight=10
+                0s pin p1 * a=100% until 30m
+                1m remove c
+                1m pin p2 * a=80%,c=20% until 30m
+                3m fail a 100% *
+                end 5m
+                """)).contains("unpin p1").doesNotContain("Would move");
+    }
+
+    @Test
+    void a_drain_during_a_freeze_raises_no_alarm_about_capacity() {
+        assertThat(alarms("""
+                edge a weight=10
+                edge b weight=10
+                edge c weight=10
+                0s freeze f everything until 10m
+                1m fail b 100% *
+                2m drain d c * until 10m
+                end 3m
+                """)).contains("unfreeze f").doesNotContain("are full");
+    }
+
+    @Test
+    void the_alarm_about_a_dead_cdn_that_was_removed_does_not_blame_the_provider() {
+        assertThat(alarms("""
+                edge a weight=50
+                edge b weight=50
+                edge c capacity=60%
+                1m fail a 100% *
+                1m fail b 100% *
+                3m remove b
+                end 6m
+                """)).contains("are full").doesNotContain("provider");
+    }
+
+    @Test
+    void an_alarm_names_the_origin_whose_load_limits_a_failover() {
+        assertThat(alarms("""
+                edge a weight=100 warm=95% cold=50%
+                edge b warm=95% cold=50%
+                origin o capacity=20%
+                1m fail a 100% *
+                end 2m
+                """))
+                .contains("b cannot take more users: origin load of o (18.0 %)")
+                .doesNotContain("trimtab pin");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"1m freeze f everything until 20m", "1m automation recommend"})
+    void a_drain_is_not_blamed_for_a_failover_that_something_else_holds(String holds) {
+        assertThat(alarms("""
+                edge a weight=40
+                edge b weight=40
+                edge c weight=20
+                %s
+                2m fail a 100%% *
+                4m drain d b * until 30m
+                end 5m
+                """.formatted(holds))).contains("failover.blocked").doesNotContain("undrain");
+    }
+
+    @Test
+    void with_one_answer_the_smaller_share_of_a_pin_causes_no_alarm_and_no_failover() {
+        String text = """
+                settings default failback=manual
+                edge a
+                edge b capacity=80%
+                edge c weight=100
+                provider dns1 rfc2136
+                1m pin p * a=20%,b=80% until 3m
+                2m fail a 100% *
+                end 4m
+                """;
+
+        assertThat(alarms(text)).doesNotContain("failover.blocked");
+        assertThat(lastShares(text)).containsOnlyKeys("b");
+    }
+
+    @Test
+    void an_alarm_names_the_freeze_that_keeps_a_gate_closed() {
+        assertThat(alarms("""
+                edge a weight=50
+                edge b weight=50
+                origin o gate
+                30s freeze f everything until 1h
+                1m fail a 100% *
+                1m fail b 100% *
+                end 2m
+                """)).contains("trimtab unfreeze f").doesNotContain("no other CDN works");
+    }
+
+    @Test
+    void an_alarm_names_the_rule_that_keeps_a_gate_closed() {
+        assertThat(alarms("""
+                edge a weight=50
+                edge b weight=50
+                origin o gate atMost=0%
+                1m fail a 100% *
+                1m fail b 100% *
+                end 2m
+                """))
+                .contains("a safety rule keeps them there. The gate of o is not opened, because rule limit-o");
+    }
+}

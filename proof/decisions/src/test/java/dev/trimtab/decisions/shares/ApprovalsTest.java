@@ -1,0 +1,159 @@
+package dev.trimtab.decisions.shares;
+
+import static dev.trimtab.decisions.shares.Runs.alarms;
+import static dev.trimtab.decisions.shares.Runs.lastShares;
+import static dev.trimtab.decisions.shares.Runs.lastSharesAt;
+import static dev.trimtab.decisions.shares.Runs.lastSharesIn;
+import static dev.trimtab.decisions.shares.Runs.allShares;
+import static dev.trimtab.decisions.shares.Runs.run;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.trimtab.decisions.cases.CaseText;
+import dev.trimtab.decisions.rules.Judge;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Which moves need an approval, and how long it lasts. */
+@Tag("slow")
+class ApprovalsTest {
+    @ParameterizedTest
+    @CsvSource({"manual, 10000", "auto, 6667"})
+    void new_weights_do_not_wait_for_the_approval_of_another_return(String failback, int share) {
+        assertThat(lastShares("""
+                settings default failback=%s
+                edge a weight=40
+                edge b weight=40
+                edge c weight=20
+                1m fail c 100%% *
+                3m fail c 0%% *
+                40m weight a 0
+                end 90m
+                """.formatted(failback))).containsEntry("b", share);
+    }
+
+    @Test
+    void a_return_is_offered_when_an_approved_one_needs_its_room() {
+        assertThat(Judge.run(CaseText.read("""
+                settings default failback=manual
+                region default 80%
+                region de 15%
+                region us 5%
+                edge a weight=50 capacity=51%
+                edge b weight=50 capacity=51%
+                1m fail a 100% de,us
+                5m fail a 0% de
+                20m fail a 0% us
+                27m approve
+                end 42m
+                """)).why())
+                .last()
+                .matches(why -> why.text().startsWith("AWAIT_APPROVAL RETURN"));
+    }
+
+    @Test
+    void with_manual_failback_a_recovered_standby_takes_no_users_without_approval() {
+        assertThat(lastShares("""
+                settings default failback=manual
+                edge a weight=100
+                edge b
+                origin o capacity=100%
+                1m fail a 100% *
+                2m fail b 100% *
+                4m fail a 0% *
+                8m fail b 0% *
+                end 45m
+                """)).doesNotContainKey("b");
+    }
+
+    @Test
+    void an_approval_ends_when_another_plan_is_offered() {
+        assertThat(lastShares("""
+                settings default automation=recommend
+                edge a weight=50
+                edge b weight=50
+                0m approve
+                1m weight a 150
+                2m approve
+                2m weight a 30
+                20m weight a 150
+                end 22m
+                """)).isEqualTo(Map.of("a", 5_000, "b", 5_000));
+    }
+
+    @Test
+    void an_approval_does_not_outlast_an_outage_of_its_destination() {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50
+                10s automation recommend
+                1m fail a 100% *
+                2m approve
+                2m freeze f everything until 6m
+                3m fail b 100% *
+                8m fail b 0% *
+                end 12m
+                """)).containsOnlyKeys("a", "b");
+    }
+
+    @Test
+    void an_approval_outlasts_a_moment_in_which_all_targets_fail() {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50
+                10s automation recommend
+                1m fail a 100% *
+                2m approve
+                2m freeze f everything until 6m
+                3m fail b 100% *
+                3m15s fail b 0% *
+                end 7m
+                """)).containsOnlyKeys("b");
+    }
+
+    @Test
+    void a_failover_is_offered_for_a_few_points_of_room() {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50 capacity=54%
+                0s automation recommend
+                1m fail a 100% *
+                2m approve
+                end 3m
+                """)).containsEntry("b", 5_400);
+    }
+
+    @Test
+    void a_peak_of_demand_does_not_replace_the_approval_of_a_return() {
+        assertThat(lastShares("""
+                settings default failback=manual
+                provider dns1 rfc2136
+                edge a weight=70 capacity=80%
+                edge b weight=30
+                0s demand 50%
+                1m fail a 100% *
+                3m fail a 0% *
+                30m demand 90%
+                33m demand 50%
+                end 36m
+                """)).containsOnlyKeys("b");
+    }
+
+    @Test
+    void errors_of_the_other_cdn_do_not_replace_the_approval_of_a_return() {
+        assertThat(lastShares("""
+                settings default failback=manual
+                edge a weight=50
+                edge b weight=50
+                1m fail a 100% *
+                3m fail a 0% *
+                30m fail b 20% *
+                36m fail b 0% *
+                end 55m
+                """)).containsEntry("a", 1_000);
+    }
+}

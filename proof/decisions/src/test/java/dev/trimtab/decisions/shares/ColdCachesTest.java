@@ -1,0 +1,219 @@
+package dev.trimtab.decisions.shares;
+
+import static dev.trimtab.decisions.shares.Runs.alarms;
+import static dev.trimtab.decisions.shares.Runs.lastShares;
+import static dev.trimtab.decisions.shares.Runs.lastSharesAt;
+import static dev.trimtab.decisions.shares.Runs.lastSharesIn;
+import static dev.trimtab.decisions.shares.Runs.allShares;
+import static dev.trimtab.decisions.shares.Runs.run;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.trimtab.decisions.cases.CaseText;
+import dev.trimtab.decisions.rules.Judge;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** How cache misses at the origin limit moves. */
+@Tag("slow")
+class ColdCachesTest {
+    @ParameterizedTest
+    @CsvSource({"140, drain d a * until 2h", "145, fail a 100% *"})
+    void users_reach_a_cold_cdn_although_the_origin_is_at_its_limit(int demand, String event) {
+        assertThat(lastShares("""
+                edge a weight=100 warm=90%% cold=20%%
+                edge b warm=90%% cold=20%%
+                origin o capacity=15%%
+                1m demand %d%%
+                5m %s
+                end 45m
+                """.formatted(demand, event))).isEqualTo(Map.of("b", 10_000));
+    }
+
+    @Test
+    void a_partial_move_may_use_the_reserve_of_the_origin_for_cache_misses() {
+        assertThat(lastShares("""
+                edge a weight=50 warm=90% cold=50%
+                edge b weight=50 warm=89% cold=50%
+                origin o capacity=14%
+                1m demand 114%
+                2m fail a 12% *
+                end 15m
+                """)).containsEntry("a", 2_500);
+    }
+
+    /** Even when warm, b alone would cause more misses than the origin can carry. */
+    @ParameterizedTest
+    @ValueSource(strings = {"1m fail a 100% *", "1m drain d a * until 1h", "static s\n1m fail a 100% *"})
+    void a_standby_with_a_better_cache_is_warmed_for_the_users_who_wait(String event) {
+        assertThat(lastShares("""
+                edge a weight=50 warm=95%% cold=20%%
+                edge b weight=50 warm=80%% cold=20%%
+                edge c warm=95%% cold=20%%
+                origin o capacity=16%%
+                %s
+                end 31m
+                """.formatted(event))).containsOnlyKeys("b", "c");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "11m drain d a * until 12m, false",
+        "1m drain d a * until 12m, true",
+        "11m fail a 100% *;11m20s fail a 0% *, true"
+    })
+    void a_cache_is_cold_after_ten_minutes_without_users_or_after_its_own_outage(String pause, boolean cold) {
+        Map<String, Integer> shares = lastShares("""
+                edge a weight=50 warm=95%% cold=20%%
+                edge b weight=50 warm=95%% cold=20%%
+                origin o capacity=20%%
+                %s
+                13m fail b 100%% *
+                end 15m
+                """.formatted(pause.replace(';', '\n')));
+
+        assertThat(shares.get("a")).isBetween(cold ? 1_000 : 10_000, cold ? 2_500 : 10_000);
+    }
+
+    @Test
+    void users_return_although_the_misses_of_another_cdn_fill_the_origin() {
+        assertThat(lastShares("""
+                edge a weight=20 warm=95% cold=20%
+                edge b weight=60 warm=80% cold=20%
+                edge c weight=20 warm=90% cold=20%
+                origin o capacity=17%
+                1m drain d a * until 12m
+                end 1h
+                """)).isEqualTo(Map.of("a", 2_000, "b", 6_000, "c", 2_000));
+    }
+
+    @Test
+    void the_first_percent_for_a_cold_cache_is_recommended_when_the_rest_is_too_small() {
+        assertThat(lastShares("""
+                edge a weight=50 warm=95% cold=20%
+                edge b weight=50 warm=80% cold=20%
+                edge c warm=95% cold=20%
+                origin o capacity=16%
+                0s automation recommend
+                1m fail a 100% *
+                2m approve
+                4m approve
+                end 5m
+                """)).containsEntry("c", 100);
+    }
+
+    @Test
+    void the_misses_of_a_dead_cdn_may_use_the_headroom_of_the_origin() {
+        assertThat(lastShares("""
+                edge a weight=50 warm=90% cold=20%
+                edge b weight=50 warm=89% cold=20%
+                origin o capacity=20%
+                1m demand 175%
+                5m fail a 90% *
+                end 7m
+                """)).containsEntry("b", 9_350);
+    }
+
+    @Test
+    void the_headroom_stays_free_while_a_better_cache_warms_up() {
+        assertThat(lastShares("""
+                edge a weight=100 warm=95% cold=20%
+                edge b weight=20 warm=90% cold=50%
+                edge c warm=95% cold=50%
+                origin o capacity=10%
+                1m fail a 100% *
+                end 31m
+                """)).isEqualTo(Map.of("b", 8_000, "c", 2_000));
+    }
+
+    @Test
+    void a_failover_takes_the_warm_standby_if_the_origin_cannot_fill_the_cold_one() {
+        assertThat(lastShares("""
+                edge a weight=100 warm=98% cold=10%
+                edge b warm=95% cold=10%
+                edge c standby=5% warm=95% cold=10%
+                origin o capacity=30%
+                5m fail a 100% *
+                end 6m
+                """)).containsOnlyKeys("c");
+    }
+
+    @Test
+    void an_overload_warms_a_cold_cache_although_the_origin_is_at_its_limit() {
+        assertThat(lastShares("""
+                edge a weight=100 capacity=80% warm=90% cold=10%
+                edge s warm=90% cold=10%
+                origin o capacity=14%
+                0m demand 70%
+                5m demand 120%
+                end 20m
+                """)).hasEntrySatisfying("s", bp -> assertThat(bp).isGreaterThan(3_333));
+    }
+
+    @Test
+    void errors_warm_a_cold_cache_although_the_origin_is_at_its_limit() {
+        assertThat(lastShares("""
+                edge a weight=100 warm=90% cold=10%
+                edge s warm=90% cold=10%
+                origin o capacity=12%
+                0m demand 105%
+                1m fail a 20% *
+                end 32m
+                """)).hasEntrySatisfying("s", bp -> assertThat(bp).isGreaterThan(1_000));
+    }
+
+    @Test
+    void an_overloaded_origin_warms_a_cache_that_saves_it_nothing_at_first() {
+        assertThat(lastShares("""
+                edge a weight=100 warm=90% cold=0%
+                origin o capacity=60%
+                0m demand 50%
+                1m fail a 100% *
+                3m fail a 0% *
+                5m demand 100%
+                end 12m
+                """)).containsOnlyKeys("a");
+    }
+
+    @Test
+    void a_cache_that_would_load_the_origin_too_much_even_when_warm_gets_no_overload() {
+        assertThat(lastShares("""
+                edge a weight=100 capacity=80% warm=90% cold=0%
+                edge s warm=50% cold=0%
+                origin o capacity=11%
+                0m demand 70%
+                3m demand 100%
+                end 8m
+                """)).containsOnlyKeys("a");
+    }
+
+    @Test
+    void misses_that_a_dead_cdn_no_longer_sends_keep_nobody_there_for_long() {
+        assertThat(lastShares("""
+                edge a weight=50 warm=90% cold=40%
+                edge b weight=50 warm=90% cold=40%
+                origin o capacity=10%
+                1m fail a 100% *
+                4m fail a 0% *
+                15m fail b 100% *
+                end 33m
+                """)).containsOnlyKeys("a");
+    }
+
+    @Test
+    void in_a_short_outage_the_origin_keeps_room_for_the_misses_of_the_dead_cdn() {
+        assertThat(lastShares("""
+                edge a weight=50 warm=90% cold=40%
+                edge b weight=50 warm=90% cold=40%
+                origin o capacity=10%
+                1m fail a 100% *
+                4m fail a 0% *
+                15m fail b 100% *
+                end 19m
+                """)).containsEntry("a", 100);
+    }
+}

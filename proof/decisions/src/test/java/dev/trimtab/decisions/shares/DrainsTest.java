@@ -1,0 +1,363 @@
+package dev.trimtab.decisions.shares;
+
+import static dev.trimtab.decisions.shares.Runs.alarms;
+import static dev.trimtab.decisions.shares.Runs.lastShares;
+import static dev.trimtab.decisions.shares.Runs.lastSharesAt;
+import static dev.trimtab.decisions.shares.Runs.lastSharesIn;
+import static dev.trimtab.decisions.shares.Runs.allShares;
+import static dev.trimtab.decisions.shares.Runs.run;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.trimtab.decisions.cases.CaseText;
+import dev.trimtab.decisions.rules.Judge;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Where drained users go, and which drains are refused. */
+@Tag("slow")
+class DrainsTest {
+    @Test
+    void a_drain_does_not_push_users_through_a_reserve_into_a_hold_down() {
+        assertThat(Judge.run(CaseText.read("""
+                region default 40%
+                region de 60%
+                edge a weight=50
+                edge b weight=10 capacity=80%
+                0s demand 101%
+                10m fail a 100% default
+                11m fail a 0% default
+                18m drain d2 a de until 2h
+                end 30m
+                """)).why())
+                .filteredOn(why -> why.t() >= 1080 && why.text().startsWith("WRITE"))
+                .hasSize(1);
+    }
+
+    @Test
+    void a_drain_in_a_silent_region_avoids_a_cdn_that_is_dead_in_the_others() {
+        assertThat(Judge.run(CaseText.read("""
+                region default 50%
+                region de 50%
+                edge a weight=100
+                edge b
+                edge c
+                0s silent de-0,de-1
+                2m fail b 100% *
+                3m drain d a * until 10m
+                end 4m
+                """)).shares())
+                .filteredOn(answer -> answer.t() > 0)
+                .hasSize(2)
+                .allSatisfy(answer -> assertThat(answer.bp()).containsOnlyKeys("c"));
+    }
+
+    @Test
+    void a_drain_prefers_a_standby_that_works_in_every_network() {
+        assertThat(lastShares("""
+                edge a weight=100
+                edge b
+                edge c
+                1m fail b 100% * only=network
+                3m drain d a * until 10m
+                end 4m
+                """)).containsOnlyKeys("c");
+    }
+
+    @Test
+    void a_drain_fills_a_cdn_up_to_its_rule_in_the_same_write() {
+        assertThat(lastShares("""
+                settings default
+                edge a weight=50 atMost=60%
+                edge b weight=50
+                edge c
+                30s freeze f everything until 20m
+                1m drain d b * until 20m
+                end 3m
+                """)).isEqualTo(Map.of("a", 6000, "c", 4000));
+    }
+
+    @Test
+    void a_rule_holds_the_whole_drain_if_only_the_origin_has_room() {
+        assertThat(lastShares("""
+                settings default
+                edge a weight=50 atMost=60%
+                edge b weight=50
+                origin o
+                1m drain d b * until 20m
+                end 3m
+                """)).isEqualTo(Map.of("a", 5000, "b", 5000));
+    }
+
+    @Test
+    void an_accepted_drain_stands_when_its_cdn_becomes_the_last_edge() {
+        assertThat(lastShares("""
+                settings default
+                edge a weight=50
+                edge b weight=50
+                1m fail b 100% *
+                8m fail a 100% *
+                10m drain d b * until 90m
+                15m fail b 0% *
+                end 20m
+                """)).containsOnlyKeys("a");
+    }
+
+    @Test
+    void a_rule_does_not_divert_a_drain_to_a_cdn_with_errors() {
+        assertThat(lastShares("""
+                settings default
+                edge a weight=50 atMost=60%
+                edge b weight=50
+                edge c
+                1m fail c 30% *
+                10m drain d b * until 60m
+                end 12m
+                """)).containsOnlyKeys("a", "b");
+    }
+
+    @Test
+    void a_diverted_drain_makes_no_room_on_the_origin() {
+        assertThat(lastShares("""
+                settings default
+                edge a weight=50 atMost=60%
+                edge b weight=50
+                edge c capacity=20%
+                origin o
+                1m drain d b * until 60m
+                end 5m
+                """)).isEqualTo(Map.of("a", 6000, "b", 2000, "c", 2000));
+    }
+
+    @Test
+    void a_drain_of_a_cdn_with_errors_may_be_diverted_to_one_in_its_hold_down() {
+        assertThat(lastShares("""
+                settings default
+                edge a weight=40
+                edge b weight=40 atMost=60%
+                edge c weight=20
+                1m fail c 100% *
+                2m fail c 0% *
+                10m signal a 60%
+                10m signal b 0%
+                10m signal c 0%
+                12m drain d a * for 1h
+                end 14m
+                """)).containsOnlyKeys("b", "c");
+    }
+
+    @Test
+    void a_diverted_drain_fills_two_cdns_up_to_their_rules() {
+        assertThat(lastShares("""
+                settings default
+                edge a weight=40
+                edge b weight=40 atMost=55%
+                edge c weight=20 atMost=40%
+                2m drain d a * for 1h
+                end 4m
+                """)).isEqualTo(Map.of("a", 500, "b", 5500, "c", 4000));
+    }
+
+    @Test
+    void after_its_drain_a_cdn_takes_an_overload_outside_the_window_for_returns() {
+        assertThat(lastShares("""
+                settings fast failback=window windowFrom=40 windowTo=70
+                edge a weight=50
+                edge b weight=50
+                origin o capacity=40%
+                1m drain d b * until 3m
+                5m capacity a 70%
+                end 8m
+                """)).isEqualTo(Map.of("a", 7000, "b", 3000));
+    }
+
+    @Test
+    void a_drain_may_keep_users_on_the_origin_and_off_a_recovered_cdn() {
+        assertThat(lastShares("""
+                settings fast
+                edge a weight=50
+                edge b weight=50
+                origin o
+                1m fail a 100% *
+                3m fail b 100% *
+                6m fail a 0% *
+                7m30s drain d a * for 1h
+                end 15m
+                """)).containsOnlyKeys("o");
+    }
+
+    @Test
+    void a_drain_of_the_last_edge_is_refused_if_the_other_is_drained_although_it_has_no_users() {
+        assertThat(lastShares("""
+                settings fast
+                edge a weight=50
+                edge b weight=50
+                origin o
+                1m drain first b * for 1h
+                3m fail a 100% *
+                6m fail a 0% *
+                7m30s drain second a * for 1h
+                end 15m
+                """)).containsOnlyKeys("a");
+    }
+
+    @Test
+    void a_drain_of_the_last_edge_is_refused_while_users_are_on_the_sorry_page() {
+        assertThat(lastShares("""
+                settings default
+                edge a weight=50
+                edge b weight=50
+                static p
+                1m fail b 100% *
+                1m fail a 100% *
+                8m automation recommend
+                9m fail a 0% *
+                11m drain d a * until 40m
+                12m approve
+                end 20m
+                """)).containsOnlyKeys("a");
+    }
+
+    @Test
+    void a_drain_of_the_last_edge_is_refused_while_the_origin_is_overloaded() {
+        assertThat(lastShares("""
+                settings fast
+                edge a weight=50
+                edge b weight=50
+                origin o
+                1m fail a 100% *
+                2m fail b 100% *
+                4m fail a 0% *
+                4m10s capacity o 40%
+                5m30s drain d a * until 30m
+                end 12m
+                """)).containsOnlyKeys("a");
+    }
+
+    @Test
+    void a_drain_that_waits_for_room_sends_nobody_to_a_cdn_with_many_errors() {
+        assertThat(lastShares("""
+                edge a weight=40
+                edge b weight=40
+                edge c weight=20 capacity=50%
+                1m fail a 100% *
+                5m drain d b * until 30m
+                8m fail a 60% *
+                end 12m
+                """)).containsOnlyKeys("b", "c");
+    }
+
+    @Test
+    void a_drain_without_reports_goes_on_if_both_edges_were_last_seen_failing() {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50
+                origin o capacity=10%
+                1m fail a 100% *
+                1m fail b 100% *
+                1m fail o 100% *
+                3m silent default-0,default-1
+                5m drain d b * until 30m
+                end 6m
+                """)).containsOnlyKeys("a");
+    }
+
+    @Test
+    void drained_users_leave_scarce_room_to_a_region_without_another_choice() {
+        assertThat(lastSharesIn("de", """
+                region de 50%
+                edge a weight=50
+                edge b weight=50 capacity=80%
+                edge c
+                1m fail c 100% de
+                2m automation recommend
+                3m drain d a * until 20m
+                end 4m
+                """)).containsOnlyKeys("b");
+    }
+
+    @Test
+    void with_one_answer_a_drain_of_a_dead_cdn_overloads_another_as_its_failover_would() {
+        assertThat(lastShares("""
+                edge a weight=60
+                edge b weight=40 capacity=60%
+                provider dns1 rfc2136
+                1m freeze f everything until 30m
+                2m fail a 100% *
+                3m drain d a * until 30m
+                end 4m
+                """)).containsOnlyKeys("b");
+    }
+
+    @Test
+    void the_drain_of_an_edge_with_many_errors_stays_in_force() {
+        assertThat(Judge.run(CaseText.read("""
+                settings fast
+                region default 100%
+                edge a weight=50
+                edge b weight=50
+                origin o capacity=20%
+                1m fail b 100% *
+                2m fail a 100% *
+                3m drain d a * until 20m
+                4m fail a 45% *
+                end 9m
+                """)).why())
+                .isNotEmpty()
+                .noneMatch(why -> why.text().contains("would have 0 usable edges"));
+    }
+
+    @Test
+    void a_drain_prefers_the_cdn_that_works_in_all_networks() {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=30
+                edge c weight=20
+                1m fail b 100% * only=network
+                10m drain d a * until 30m
+                end 15m
+                """)).isEqualTo(Map.of("b", 3_000, "c", 7_000));
+    }
+
+    @Test
+    void users_wait_for_a_network_that_broke_during_a_drain() {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50
+                1m drain d a * until 10m
+                5m fail a 100% * only=network
+                end 20m
+                """)).containsOnlyKeys("b");
+    }
+
+    @Test
+    void without_a_quorum_a_drain_prefers_a_returning_cdn_to_the_origin() {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50
+                origin o
+                1m drain e b * until 2m
+                3m silent default-0,default-1
+                5m drain d a * until 20m
+                end 6m
+                """)).containsOnlyKeys("b");
+    }
+
+    @Test
+    void without_a_quorum_a_drain_avoids_a_cdn_that_had_errors() {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50
+                origin o
+                1m fail b 100% *
+                3m fail b 25% *
+                15m silent default-0,default-1
+                18m drain d a * until 50m
+                end 19m
+                """)).containsOnlyKeys("o");
+    }
+}

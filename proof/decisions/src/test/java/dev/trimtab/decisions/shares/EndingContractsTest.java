@@ -1,0 +1,294 @@
+package dev.trimtab.decisions.shares;
+
+import static dev.trimtab.decisions.shares.Runs.alarms;
+import static dev.trimtab.decisions.shares.Runs.lastShares;
+import static dev.trimtab.decisions.shares.Runs.lastSharesAt;
+import static dev.trimtab.decisions.shares.Runs.lastSharesIn;
+import static dev.trimtab.decisions.shares.Runs.allShares;
+import static dev.trimtab.decisions.shares.Runs.run;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.trimtab.decisions.cases.CaseText;
+import dev.trimtab.decisions.rules.Judge;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** How users leave a CDN whose contract ends. */
+@Tag("slow")
+class EndingContractsTest {
+    @Test
+    void a_limited_cdn_takes_the_users_of_an_ending_one_whom_a_rule_keeps_off_the_others() {
+        assertThat(lastShares("""
+                settings fast
+                edge a weight=40
+                edge b weight=30 capacity=90%
+                edge c weight=30 atMost=35%
+                1m ending a
+                end 4m
+                """)).isEqualTo(Map.of("b", 6_500, "c", 3_500));
+    }
+
+    @Test
+    void the_end_of_a_contract_waits_while_users_of_the_other_cdn_report_errors() {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50
+                30s signal b 10%
+                1m ending a
+                end 3m
+                """)).containsEntry("a", 5_000);
+    }
+
+    @Test
+    void cdns_whose_contracts_end_together_do_not_exchange_users() {
+        assertThat(lastShares("""
+                edge a weight=95
+                edge b weight=5
+                1m ending a
+                1m ending b
+                end 3m
+                """)).containsEntry("a", 9_500);
+    }
+
+    @Test
+    void latency_sends_no_users_to_a_cdn_whose_contract_ends() {
+        assertThat(lastShares("""
+                settings fast
+                edge a weight=50
+                edge b weight=50
+                0s signal b 10%
+                10s ending a
+                1m slow b 2000% *
+                end 6m
+                """)).containsEntry("a", 5_000);
+    }
+
+    @Test
+    void errors_bring_users_back_to_a_cdn_whose_contract_ends() {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50
+                21m ending a
+                28m fail b 25% *
+                end 48m
+                """))
+                .hasEntrySatisfying("a", share -> assertThat(share).isGreaterThan(3_000));
+    }
+
+    @Test
+    void users_of_the_origin_return_before_those_of_an_ending_cdn_move() {
+        assertThat(lastShares("""
+                settings fast
+                edge a weight=50
+                edge b weight=50 capacity=60%
+                origin o capacity=100%
+                1m fail a 100% *
+                2m fail a 0% *
+                3m ending b
+                end 6m10s
+                """)).doesNotContainKey("o");
+    }
+
+    @Test
+    void a_cdn_that_ends_tomorrow_comes_before_the_origin() {
+        assertThat(lastShares("""
+                settings fast
+                edge a weight=50
+                edge b weight=50
+                origin o
+                1m ending a
+                1m5s fail b 100% *
+                end 5m
+                """)).isEqualTo(Map.of("a", 10000));
+    }
+
+    @Test
+    void a_freeze_of_returns_keeps_users_of_an_ending_cdn_off_a_recovered_one() {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50
+                origin o
+                1m ending b
+                22m fail a 100% *
+                23m fail a 0% *
+                24m freeze f returns until 2h
+                end 55m
+                """)).isEqualTo(Map.of("b", 10000));
+    }
+
+    @Test
+    void users_of_an_ending_cdn_return_with_a_small_first_step() {
+        assertThat(lastShares("""
+                settings default
+                edge a weight=50
+                edge b weight=50
+                1m ending b
+                2m fail a 100% *
+                4m fail a 0% *
+                end 28m
+                """)).containsEntry("a", 100);
+    }
+
+    @Test
+    void the_end_of_a_contract_does_not_replace_the_approval_of_a_return() {
+        assertThat(lastShares("""
+                settings default failback=manual
+                edge a weight=50
+                edge b weight=50
+                1m ending b
+                2m fail a 100% *
+                4m fail a 0% *
+                end 35m
+                """)).containsOnlyKeys("b");
+    }
+
+    @Test
+    void the_end_of_a_contract_does_not_refill_a_reserve() {
+        assertThat(lastShares("""
+                settings default
+                edge a weight=50 capacity=60%
+                edge b weight=50
+                1m ending b
+                10m demand 150%
+                end 18m
+                """)).containsEntry("a", 3800);
+    }
+
+    @Test
+    void the_end_of_a_contract_lets_a_second_return_begin() {
+        assertThat(lastShares("""
+                settings default
+                edge a weight=20
+                edge b weight=20
+                edge c weight=20
+                edge e weight=40
+                1m fail a 100% *
+                3m fail a 0% *
+                1m fail c 100% *
+                5m fail c 0% *
+                22m ending b
+                end 30m
+                """)).containsKey("c");
+    }
+
+    @Test
+    void an_ending_standby_loses_its_users_in_steps() {
+        assertThat(lastShares("""
+                settings default
+                edge a weight=100
+                edge b
+                1m fail a 100% *
+                3m fail a 0% *
+                10m ending b
+                end 30m
+                """)).containsEntry("a", 1100);
+    }
+
+    @Test
+    void a_new_cdn_replaces_an_ending_one_without_approval_and_before_a_standby() {
+        assertThat(lastShares("""
+                settings default failback=manual
+                edge a weight=100
+                edge b weight=0
+                edge s weight=0
+                1m ending a
+                1m weight b 100
+                end 8m
+                """)).isEqualTo(Map.of("a", 8000, "b", 2000));
+    }
+
+    @Test
+    void the_end_of_a_contract_leaves_room_at_the_origin_to_a_failover() {
+        assertThat(lastShares("""
+                settings fast probes=2
+                edge a weight=50 warm=90% cold=40%
+                edge b weight=10 warm=90% cold=40%
+                edge c capacity=30% warm=95% cold=40% standby=1%
+                origin o capacity=20% gate
+                4m pin p default a=90%,b=10% until 12m
+                11m ending b
+                14m52s fail a 100% *
+                end 16m20s
+                """)).doesNotContainKey("a");
+    }
+
+    @Test
+    void a_return_moves_no_users_of_an_ending_cdn_to_an_origin_with_a_weight() {
+        assertThat(lastShares("""
+                settings fast
+                edge a weight=50 capacity=60%
+                edge b weight=49
+                origin o weight=1
+                1m fail a 100% *
+                3m fail a 0% *
+                5m ending b
+                end 15m
+                """)).hasEntrySatisfying("o", bp -> assertThat(bp).isLessThan(200));
+    }
+
+    @Test
+    void a_return_takes_users_of_two_ending_cdns_evenly() {
+        assertThat(lastShares("""
+                settings fast
+                edge a weight=40
+                edge b weight=30
+                edge c weight=30
+                1m fail a 100% *
+                3m fail a 0% *
+                4m ending b
+                4m ending c
+                4m capacity a 60%
+                end 15m
+                """)).isEqualTo(Map.of("a", 6000, "b", 2000, "c", 2000));
+    }
+
+    @Test
+    void an_undrained_cdn_replaces_an_ending_one_after_the_window_has_closed() {
+        assertThat(lastShares("""
+                settings fast failback=window windowFrom=0 windowTo=4
+                edge a weight=50
+                edge b weight=50
+                1m drain d b * until 3m
+                6m ending a
+                end 20m
+                """)).containsOnlyKeys("b");
+    }
+
+    @Test
+    void users_of_a_dead_ending_cdn_leave_the_origin_when_another_region_frees_room() {
+        assertThat(Judge.run(CaseText.read("""
+                settings default
+                region default 60%
+                region de 40%
+                edge a weight=50 capacity=50%
+                edge b weight=50
+                origin o
+                1m ending b
+                2m fail b 100% de
+                5m fail a 100% default
+                end 8m
+                """)).shares())
+                .filteredOn(answer -> answer.region().equals("de"))
+                .last()
+                .satisfies(answer -> assertThat(answer.bp()).containsOnlyKeys("a"));
+    }
+
+    @Test
+    void the_others_reach_their_weights_exactly_after_a_contract_has_ended() {
+        assertThat(lastShares("""
+                settings fast
+                edge a weight=100
+                edge b weight=30
+                edge c weight=10
+                0m signal b unknown
+                1m ending c
+                5m signal b 0%
+                end 10m
+                """)).isEqualTo(Map.of("a", 7692, "b", 2308));
+    }
+}

@@ -1,0 +1,278 @@
+package dev.trimtab.decisions.shares;
+
+import static dev.trimtab.decisions.shares.Runs.alarms;
+import static dev.trimtab.decisions.shares.Runs.lastShares;
+import static dev.trimtab.decisions.shares.Runs.lastSharesAt;
+import static dev.trimtab.decisions.shares.Runs.lastSharesIn;
+import static dev.trimtab.decisions.shares.Runs.allShares;
+import static dev.trimtab.decisions.shares.Runs.run;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.trimtab.decisions.cases.CaseText;
+import dev.trimtab.decisions.rules.Judge;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Where the users of a failed target go. */
+@Tag("slow")
+class FailoversTest {
+    @ParameterizedTest
+    @ValueSource(strings = {"page1", "page2"})
+    void users_do_not_move_between_two_cdns_that_each_lack_a_page(String page) {
+        assertThat(lastShares("""
+                settings default probes=2
+                edge a weight=50
+                edge b weight=50
+                static s
+                1m fail a 100%% * only=page1
+                1m fail b 100%% * only=%s
+                end 20m
+                """.formatted(page))).isEqualTo(Map.of("a", 5_000, "b", 5_000));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 3, 4})
+    void users_leave_a_dead_cdn_for_the_other_one_while_a_page_fails_partly_everywhere(int seed) {
+        assertThat(lastShares("""
+                settings default probes=3
+                edge a weight=50
+                edge b weight=50
+                origin o
+                1m fail a 45%% * only=page2
+                1m fail b 45%% * only=page2
+                1m fail o 45%% * only=page2
+                10m fail a 100%% *
+                seed %d
+                end 12m
+                """.formatted(seed))).containsOnlyKeys("b");
+    }
+
+    /** With these seeds, users reach the origin shortly before the end. */
+    @ParameterizedTest
+    @ValueSource(ints = {3, 4})
+    void no_rebalancing_sends_users_to_the_edge_that_their_failover_avoided(int seed) {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50
+                origin o
+                0s fail b 100%% * only=network
+                10m fail a 60%% *
+                seed %d
+                end 13m
+                """.formatted(seed))).isEqualTo(Map.of("b", 5_000, "o", 5_000));
+    }
+
+    /** With these seeds, both CDNs are unhealthy before the origin is. */
+    @ParameterizedTest
+    @ValueSource(ints = {5, 21})
+    void a_page_that_begins_to_fail_at_the_origin_sends_no_users_there(int seed) {
+        assertThat(lastShares("""
+                settings default probes=3
+                edge a weight=50
+                edge b weight=50
+                origin o
+                1m fail a 45%% * only=page2
+                1m fail b 45%% * only=page2
+                1m fail o 45%% * only=page2
+                seed %d
+                end 5m
+                """.formatted(seed))).isEqualTo(Map.of("a", 5_000, "b", 5_000));
+    }
+
+    @Test
+    void a_single_answer_stays_on_the_edge_that_the_failover_chose() {
+        assertThat(lastShares("""
+                edge a weight=40
+                edge b weight=30
+                edge c weight=30
+                provider dns1 rfc2136
+                1m fail b 100% * only=network
+                5m fail a 100% *
+                end 7m
+                """)).containsOnlyKeys("c");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"1m", "10m"})
+    void a_page_that_fails_everywhere_keeps_no_users_on_a_dead_edge(String dies) {
+        assertThat(lastShares("""
+                settings default probes=2
+                edge a weight=50
+                edge b weight=50
+                origin o
+                static s
+                1m fail a 100%% * only=page2
+                1m fail b 100%% * only=page2
+                1m fail o 100%% * only=page2
+                %s fail a 100%% *
+                end 11m
+                """.formatted(dies))).containsOnlyKeys("b");
+    }
+
+    @Test
+    void dead_edges_are_left_for_an_origin_that_has_errors() {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50
+                origin o
+                1m fail a 30% *
+                1m fail b 30% *
+                1m fail o 30% *
+                10m fail a 100% *
+                10m fail b 100% *
+                end 11m
+                """)).containsOnlyKeys("o");
+    }
+
+    @Test
+    void a_page_that_fails_everywhere_keeps_no_users_on_a_dead_origin() {
+        assertThat(lastShares("""
+                settings default probes=2
+                edge a weight=50
+                edge b weight=50
+                origin o
+                1m fail a 100% * only=page2
+                1m fail b 100% * only=page2
+                1m fail o 100% * only=page2
+                10m fail a 100% *
+                10m fail b 100% *
+                13m fail a 0% *
+                13m fail b 0% *
+                30m fail o 100% *
+                end 31m
+                """)).containsOnlyKeys("a");
+    }
+
+    @Test
+    void a_page_that_fails_everywhere_does_not_put_the_origin_before_a_recovered_edge() {
+        assertThat(lastShares("""
+                settings default probes=2
+                edge a weight=50
+                edge b weight=50
+                origin o
+                1m fail a 100% * only=page2
+                1m fail b 100% * only=page2
+                1m fail o 100% * only=page2
+                10m fail a 100% *
+                13m fail a 0% *
+                50m fail b 100% *
+                end 51m
+                """)).containsOnlyKeys("a");
+    }
+
+    @Test
+    void errors_of_one_edge_do_not_mute_the_agent_that_sees_the_other_one_dead() {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50
+                1m fail a 100% * only=network
+                10m fail b 15% *
+                seed 1
+                end 40m
+                """)).containsEntry("a", 5_000);
+    }
+
+    /** The origin is above its limit before the fault, and the exchange adds no load. */
+    @ParameterizedTest
+    @CsvSource({"80, 15, 50, 10000", "95, 8, 50, 10000", "80, 15, 30, 10000", "80, 15, 70, 7142"})
+    void a_full_origin_does_not_stop_an_exchange_of_users_between_regions(int hits, int origin, int users, int share) {
+        var answers = Judge.run(CaseText.read("""
+                region default %d%%
+                region de %d%%
+                edge a weight=50 warm=%d%% cold=40%%
+                edge b weight=50 capacity=50%% warm=90%% cold=40%%
+                origin o capacity=%d%%
+                1m fail a 100%% de
+                end 2m
+                """.formatted(100 - users, users, hits, origin)))
+                .shares();
+
+        assertThat(answers)
+                .filteredOn(answer -> answer.region().equals("de"))
+                .last()
+                .satisfies(answer ->
+                        assertThat(answer.bp()).containsEntry("b", share).doesNotContainKey("o"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'', 4m35s, false", "static s, 4m35s, false", "'', 6m, true", "static s, 6m, true"})
+    void a_recovered_origin_waits_a_minute_for_edges_that_failed_with_it(String page, String edges, boolean used) {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50
+                origin o
+                %1$s
+                1m fail o 100%% *
+                1m fail a 100%% *
+                1m fail b 100%% *
+                4m fail o 0%% *
+                %2$s fail a 0%% *
+                %2$s fail b 0%% *
+                end 7m
+                """.formatted(page, edges)).keySet()).isSubsetOf(used ? Set.of("o") : Set.of("a", "b"));
+    }
+
+    @Test
+    void a_failover_prefers_the_cdn_that_has_completed_its_hold_down() {
+        assertThat(lastShares("""
+                settings default failback=manual
+                edge a weight=50
+                edge b weight=50
+                edge c weight=50
+                1m fail a 100% *
+                1m fail b 100% *
+                3m fail b 0% *
+                25m fail a 0% *
+                27m fail c 100% *
+                end 28m
+                """)).containsOnlyKeys("b");
+    }
+
+    @Test
+    void edges_that_recover_from_an_outage_of_the_origin_one_after_the_other_keep_their_users() {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50
+                origin o
+                1m fail o 100% *
+                1m fail a 100% *
+                1m fail b 100% *
+                3m fail o 30% *
+                3m fail b 30% *
+                4m fail a 30% *
+                end 5m
+                """)).containsOnlyKeys("a", "b");
+    }
+
+    @Test
+    void one_answer_goes_to_the_cdn_without_errors() {
+        assertThat(lastShares("""
+                settings default scheduled=true
+                provider dns1 rfc2136
+                edge a weight=50
+                edge b weight=30
+                edge c weight=20
+                1m fail b 8% *
+                30m fail a 100% *
+                end 31m
+                """)).containsOnlyKeys("c");
+    }
+
+    @Test
+    void runs_of_errors_do_not_restart_the_wait_of_one_ttl() {
+        assertThat(lastShares("""
+                settings default ttl=300
+                edge a weight=50
+                edge b weight=50
+                1m fail a 100% *
+                2m fail a 12% *
+                30m fail b 60% *
+                end 35m
+                """)).containsOnlyKeys("a");
+    }
+}

@@ -1,0 +1,155 @@
+package dev.trimtab.decisions.shares;
+
+import static dev.trimtab.decisions.shares.Runs.alarms;
+import static dev.trimtab.decisions.shares.Runs.lastShares;
+import static dev.trimtab.decisions.shares.Runs.lastSharesAt;
+import static dev.trimtab.decisions.shares.Runs.lastSharesIn;
+import static dev.trimtab.decisions.shares.Runs.allShares;
+import static dev.trimtab.decisions.shares.Runs.run;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.trimtab.decisions.cases.CaseText;
+import dev.trimtab.decisions.rules.Judge;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** When the gate of an origin opens. */
+@Tag("slow")
+class GatedOriginsTest {
+    @Test
+    void a_gate_opens_although_the_verdict_on_a_partial_fault_keeps_changing() {
+        assertThat(lastShares("""
+                settings default probes=2 networks=4
+                edge a weight=50
+                edge b weight=0
+                edge c weight=50 capacity=60%
+                origin o gate
+                3m fail a 50% *
+                3m fail b 80% *
+                3m fail c 80% * only=network
+                seed 39
+                end 10m
+                """)).isEqualTo(Map.of("c", 6_000, "o", 4_000));
+    }
+
+    @Test
+    void a_gate_opens_for_a_partial_fault_of_the_only_edge() {
+        assertThat(lastShares("""
+                edge a weight=100
+                origin o gate
+                1m fail a 40% *
+                seed 1
+                end 5m
+                """)).containsOnlyKeys("o");
+    }
+
+    @Test
+    void a_gate_opens_for_users_whom_a_rule_keeps_off_the_other_cdn() {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50 atMost=80%
+                origin o capacity=40% gate
+                1m fail a 100% *
+                end 5m
+                """)).isEqualTo(Map.of("b", 8_000, "o", 2_000));
+    }
+
+    @Test
+    void a_drain_opens_the_gate_of_the_origin_during_a_freeze() {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50 capacity=60%
+                origin o gate
+                1m freeze f everything until 30m
+                2m drain d a * until 30m
+                end 4m
+                """)).isEqualTo(Map.of("b", 6_000, "o", 4_000));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "1m freeze f everything until 30m"})
+    void a_gate_stays_closed_for_a_drain_that_a_custom_rule_keeps_off_the_origin(String freeze) {
+        assertThat(Judge.run(CaseText.read("""
+                region default 100%%
+                edge a weight=50
+                edge b weight=50 capacity=60%%
+                origin o gate atMost=1%%
+                %s
+                2m drain d a * until 30m
+                end 4m
+                """.formatted(freeze))).gates()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"fail a 100% *", "drain d a * until 1h"})
+    void a_gate_opens_once_during_a_move_in_parts(String event) {
+        assertThat(Judge.run(CaseText.read("""
+                region default 100%%
+                edge a weight=100 warm=95%% cold=20%%
+                edge b capacity=75%% warm=95%% cold=10%%
+                origin o gate capacity=40%%
+                1m %s
+                end 8m
+                """.formatted(event))).gates()).hasSize(1);
+    }
+
+    @Test
+    void a_gate_opens_while_the_provider_refuses_writes() {
+        assertThat(Judge.run(CaseText.read("""
+                region default 100%
+                edge a weight=100
+                origin o gate
+                10s api dns1 fails
+                6m fail a 100% *
+                end 7m
+                """)).gates()).hasSize(1);
+    }
+
+    @Test
+    void a_gate_opens_for_an_overload() {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50 capacity=60%
+                origin o gate
+                0s demand 50%
+                1m fail a 100% *
+                10m demand 100%
+                end 13m
+                """)).isEqualTo(Map.of("b", 6_000, "o", 4_000));
+    }
+
+    @Test
+    void an_origin_that_failed_behind_its_open_gate_gets_no_overflow_at_once() {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50 capacity=60%
+                origin o gate
+                1m fail a 100% *
+                5m demand 50%
+                5m fail o 100% *
+                6m fail o 0% *
+                8m demand 100%
+                end 10m
+                """)).containsOnlyKeys("b");
+    }
+
+    @Test
+    void a_gate_does_not_follow_each_reading_of_the_demand() {
+        assertThat(Judge.run(CaseText.read("""
+                region default 100%
+                edge a weight=50 capacity=60%
+                edge b weight=50 capacity=60%
+                origin o gate
+                1m demand 130%
+                1m30s demand 90%
+                2m demand 130%
+                2m30s demand 90%
+                end 4m
+                """)).gates()).hasSize(1);
+    }
+}

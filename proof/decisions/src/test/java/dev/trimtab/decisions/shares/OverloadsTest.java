@@ -1,0 +1,320 @@
+package dev.trimtab.decisions.shares;
+
+import static dev.trimtab.decisions.shares.Runs.alarms;
+import static dev.trimtab.decisions.shares.Runs.lastShares;
+import static dev.trimtab.decisions.shares.Runs.lastSharesAt;
+import static dev.trimtab.decisions.shares.Runs.lastSharesIn;
+import static dev.trimtab.decisions.shares.Runs.allShares;
+import static dev.trimtab.decisions.shares.Runs.run;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.trimtab.decisions.cases.CaseText;
+import dev.trimtab.decisions.rules.Judge;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** How users leave a target that is above its limit or near it. */
+@Tag("slow")
+class OverloadsTest {
+    @Test
+    void regions_do_not_trade_the_room_of_a_full_cdn_write_after_write() {
+        var answers = Judge.run(CaseText.read("""
+                settings fast
+                region default 45%
+                region fr 30%
+                edge a weight=100
+                edge c weight=30 capacity=30%
+                edge d
+                0s demand 60%
+                0s fail a 20% *
+                0s fail a 100% default
+                seed 1
+                end 10m
+                """)).shares();
+
+        assertThat(answers.getLast().t()).isBetween(1L, 300L);
+    }
+
+    @Test
+    void a_slow_edge_takes_the_users_of_an_overloaded_one() {
+        assertThat(lastShares("""
+                edge a weight=50 capacity=60%
+                edge b weight=50
+                origin o
+                1m slow b 170% *
+                2m demand 180%
+                end 10m
+                """)).isEqualTo(Map.of("a", 3_166, "b", 6_834));
+    }
+
+    @Test
+    void a_healthy_standby_takes_the_users_of_an_overloaded_edge_before_a_slow_one() {
+        assertThat(lastShares("""
+                edge a weight=50 capacity=60%
+                edge b weight=50
+                edge c
+                1m slow b 170% *
+                2m demand 180%
+                end 5m
+                """)).isEqualTo(Map.of("a", 3_166, "b", 5_000, "c", 1_834));
+    }
+
+    @Test
+    void an_overloaded_edge_gives_users_back_to_a_slow_one_before_the_origin() {
+        assertThat(lastShares("""
+                edge a weight=50 capacity=80%
+                edge b weight=50
+                origin o capacity=60%
+                1m slow b 300% *
+                10m demand 150%
+                end 20m
+                """)).isEqualTo(Map.of("a", 5_066, "b", 4_934));
+    }
+
+    @Test
+    void an_overload_goes_to_the_origin_before_a_slow_edge_with_errors() {
+        assertThat(lastShares("""
+                edge a weight=50 capacity=80%
+                edge b weight=50
+                origin o capacity=60%
+                1m slow b 300% *
+                12m fail b 100% * only=network
+                20m demand 150%
+                end 22m
+                """)).containsEntry("b", 2_500).containsKey("o");
+    }
+
+    @Test
+    void a_reserve_is_not_freed_at_the_cost_of_reported_errors() {
+        assertThat(lastShares("""
+                edge a weight=50 capacity=60%
+                edge b weight=50
+                edge c
+                20s fail c 100% *
+                30s signal b 10%
+                1m demand 120%
+                end 3m
+                """)).containsEntry("a", 5_000);
+    }
+
+    @Test
+    void an_overload_may_use_half_of_the_changes_that_are_reserved_for_failovers() {
+        assertThat(lastShares("""
+                settings default changesPerHour=6
+                edge a weight=50
+                edge b weight=50
+                1m capacity a 40%
+                4m capacity a 30%
+                7m capacity a 20%
+                end 8m
+                """)).containsEntry("a", 3_000);
+    }
+
+    @Test
+    void a_slow_cdn_that_had_failed_takes_the_excess_of_a_full_one() {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50 capacity=70%
+                1m demand 60%
+                2m fail a 100% *
+                4m fail a 0% *
+                4m slow a 200% *
+                6m demand 100%
+                end 12m
+                """)).containsEntry("b", 7_000);
+    }
+
+    @Test
+    void an_overload_goes_to_a_standby_before_a_cdn_with_reported_errors() {
+        assertThat(lastShares("""
+                edge a weight=50 capacity=60%
+                edge b weight=50
+                edge s
+                1m signal b 30%
+                2m demand 200%
+                end 6m
+                """)).containsEntry("b", 5_000);
+    }
+
+    @Test
+    void a_slow_cdn_with_reported_errors_takes_no_excess() {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50
+                1m fail a 100% *
+                3m fail a 0% *
+                3m slow a 400% *
+                3m signal a 60%
+                10m capacity b 80%
+                end 12m
+                """)).containsOnlyKeys("b");
+    }
+
+    @Test
+    void a_cdn_with_a_few_errors_relieves_an_overloaded_one() {
+        assertThat(lastShares("""
+                edge a weight=50 capacity=60%
+                edge b weight=50
+                1m fail b 6% *
+                25m demand 200%
+                end 28m
+                """)).containsEntry("a", 2_850);
+    }
+
+    @Test
+    void a_cdn_that_was_reduced_for_a_few_errors_relieves_an_overloaded_one() {
+        assertThat(lastShares("""
+                edge a weight=50 capacity=80%
+                edge b weight=50
+                1m fail b 8% *
+                55m demand 160%
+                seed 3
+                end 58m
+                """)).containsEntry("a", 4_750);
+    }
+
+    @Test
+    void a_small_overload_does_not_send_all_users_to_reported_errors() {
+        assertThat(lastShares("""
+                edge a weight=60 capacity=99%
+                edge b weight=40
+                provider dns1 rfc2136
+                0s demand 80%
+                1m signal b 30%
+                5m demand 102%
+                end 8m
+                """)).containsOnlyKeys("a");
+    }
+
+    @Test
+    void a_large_overload_is_worse_than_reported_errors() {
+        assertThat(lastShares("""
+                edge a weight=60 capacity=99%
+                edge b weight=40
+                provider dns1 rfc2136
+                0s demand 80%
+                1m signal b 30%
+                5m demand 300%
+                end 8m
+                """)).containsOnlyKeys("b");
+    }
+
+    @Test
+    void an_overload_is_relieved_up_to_a_rule() {
+        assertThat(lastShares("""
+                settings fast
+                edge a weight=50 capacity=70%
+                edge b weight=50 atMost=60%
+                1m capacity a 30%
+                end 5m
+                """)).isEqualTo(Map.of("a", 4000, "b", 6000));
+    }
+
+    @Test
+    void an_overload_does_not_publish_weights_that_a_rule_holds() {
+        assertThat(lastShares("""
+                edge a weight=40 atMost=80%
+                edge b weight=30 capacity=35%
+                edge c weight=30
+                1m weight a 4000
+                5m demand 120%
+                end 10m
+                """)).isEqualTo(Map.of("a", 4230, "b", 2770, "c", 3000));
+    }
+
+    @Test
+    void the_room_that_a_failover_frees_on_the_failed_cdn_is_refilled_only_later() {
+        String outage = """
+                region de 50%
+                edge a weight=50
+                edge b weight=50 capacity=60%
+                1m fail a 100% default
+                2m fail a 0% default
+                10m fail b 100% default
+                """;
+        assertThat(lastSharesIn("de", outage + "end 11m")).containsEntry("b", 2_000);
+        assertThat(lastSharesIn("de", outage + "end 13m")).containsEntry("b", 5_000);
+    }
+
+    @Test
+    void an_overload_speeds_up_no_return_while_a_cdn_in_use_has_room() {
+        assertThat(lastShares("""
+                edge a weight=40
+                edge b weight=30 capacity=40%
+                edge c weight=30
+                1m fail a 100% *
+                3m fail a 0% *
+                24m10s demand 200%
+                end 26m
+                """)).isEqualTo(Map.of("a", 100, "b", 1_900, "c", 8_000));
+    }
+
+    @Test
+    void a_returning_cdn_relieves_an_overload_before_a_standby_does() {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50 capacity=99%
+                edge s
+                1m fail a 100% *
+                3m fail a 0% *
+                36m demand 200%
+                end 38m
+                """)).containsOnlyKeys("a", "b");
+    }
+
+    @Test
+    void a_cdn_that_recovered_with_a_few_errors_relieves_an_overload() {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50 capacity=60%
+                0s demand 50%
+                1m fail a 100% *
+                5m fail a 7% *
+                20m demand 100%
+                end 25m
+                """)).isEqualTo(Map.of("a", 4_000, "b", 6_000));
+    }
+
+    @Test
+    void a_slow_origin_relieves_an_overload() {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50 capacity=60%
+                origin o
+                0s demand 50%
+                1m fail a 100% *
+                2m slow o 200% *
+                6m demand 120%
+                end 7m
+                """)).containsEntry("b", 4_750);
+    }
+
+    @Test
+    void one_answer_stays_on_a_cdn_that_is_only_near_its_capacity() {
+        assertThat(lastShares("""
+                provider dns1 rfc2136
+                edge a weight=70 capacity=80%
+                edge b weight=30
+                0s demand 50%
+                5m demand 79%
+                end 8m
+                """)).containsOnlyKeys("a");
+    }
+
+    @Test
+    void no_reserve_is_freed_on_a_cdn_that_another_region_leaves_for_errors() {
+        assertThat(lastSharesIn("de", """
+                region de 33%
+                edge a weight=50
+                edge b weight=50 capacity=60%
+                0s demand 105%
+                1m fail a 15% default
+                end 25m
+                """)).containsEntry("a", 5_000);
+    }
+}

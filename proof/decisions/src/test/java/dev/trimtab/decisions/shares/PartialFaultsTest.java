@@ -1,0 +1,263 @@
+package dev.trimtab.decisions.shares;
+
+import static dev.trimtab.decisions.shares.Runs.alarms;
+import static dev.trimtab.decisions.shares.Runs.lastShares;
+import static dev.trimtab.decisions.shares.Runs.lastSharesAt;
+import static dev.trimtab.decisions.shares.Runs.lastSharesIn;
+import static dev.trimtab.decisions.shares.Runs.allShares;
+import static dev.trimtab.decisions.shares.Runs.run;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.trimtab.decisions.cases.CaseText;
+import dev.trimtab.decisions.rules.Judge;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** How many users leave a target that fails some requests. */
+@Tag("slow")
+class PartialFaultsTest {
+    /** With these seeds, one CDN looks clean just after a run of failures. */
+    @ParameterizedTest
+    @ValueSource(ints = {2, 3, 6, 7, 14})
+    void a_partial_fault_of_both_cdns_is_no_reason_to_reduce_one(int seed) {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50
+                1m fail a 35%% *
+                1m fail b 35%% *
+                seed %d
+                end 20m
+                """.formatted(seed))).isEqualTo(Map.of("a", 5_000, "b", 5_000));
+    }
+
+    @Test
+    void no_rebalancing_sends_users_to_the_edge_that_their_relief_avoided() {
+        assertThat(lastShares("""
+                settings default probes=2 networks=3
+                edge a weight=50 capacity=60%
+                edge b weight=50 capacity=60%
+                edge c weight=50
+                origin o capacity=40%
+                3m fail a 10% *
+                3m fail c 50% * only=network
+                seed 47
+                end 15m
+                """)).containsEntry("a", 1_666).containsEntry("c", 3_333);
+    }
+
+    @Test
+    void the_steps_of_a_relief_grow_at_a_cdn_that_has_all_users() {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50
+                1m fail a 100% *
+                2m fail a 0% *
+                10m fail b 20% *
+                end 23m
+                seed 3
+                """)).isEqualTo(Map.of("a", 7_500, "b", 2_500));
+    }
+
+    /** With these seeds, the first probes of a fail far more often than those of the others. */
+    @ParameterizedTest
+    @ValueSource(ints = {8, 10, 26, 28})
+    void the_start_of_a_fault_that_all_targets_share_moves_nobody(int seed) {
+        assertThat(lastShares("""
+                edge a weight=100
+                edge b weight=0
+                origin o
+                1m fail a 50%% *
+                1m fail b 50%% *
+                1m fail o 50%% *
+                seed %d
+                end 5m
+                """.formatted(seed))).containsOnlyKeys("a");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"fail a 100% *", "drain d a * until 3h"})
+    void an_edge_whose_partial_fault_is_over_comes_before_the_origin(String event) {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50
+                origin o
+                1m fail b 12%% *
+                20m fail b 0%% *
+                23m %s
+                end 24m
+                """.formatted(event))).containsOnlyKeys("b");
+    }
+
+    @Test
+    void a_freeze_of_returns_does_not_delay_a_partial_move() {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50
+                1m fail a 100% *
+                2m freeze f returns until 3h
+                3m fail a 0% *
+                5m fail b 15% *
+                seed 2
+                end 11m
+                """)).containsEntry("a", 1_000);
+    }
+
+    @Test
+    void a_partial_move_does_not_push_users_through_a_full_edge_to_the_origin() {
+        assertThat(lastShares("""
+                edge a weight=50 capacity=60%
+                edge b weight=50
+                origin o
+                1m slow b 500% *
+                2m demand 150%
+                end 15m
+                """)).isEqualTo(Map.of("a", 3_800, "b", 6_200));
+    }
+
+    @Test
+    void users_leave_many_errors_for_an_edge_with_one_dead_page_of_four() {
+        assertThat(lastShares("""
+                settings default probes=4 networks=5
+                edge a weight=70
+                edge b weight=30
+                0s fail b 100% * only=page1
+                10m fail a 70% *
+                end 12m
+                """)).containsOnlyKeys("b");
+    }
+
+    @Test
+    void a_cdn_with_errors_and_the_users_of_others_is_left_in_few_steps() {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50
+                edge c weight=100
+                395s slow c 500% *
+                710s drain d a * until 2h
+                899s fail b 30% *
+                seed 142
+                end 24m
+                """)).containsEntry("b", 1_250);
+    }
+
+    @Test
+    void an_outage_of_the_destination_that_is_over_does_not_limit_a_partial_move() {
+        assertThat(lastShares("""
+                settings default networks=5
+                edge a weight=20
+                edge b
+                586s fail a 35% *
+                613s fail b 100% *
+                1013s fail b 0% *
+                seed 227
+                end 34m
+                """)).containsEntry("a", 1_000);
+    }
+
+    @Test
+    void an_origin_with_a_weight_takes_users_of_a_cdn_with_errors() {
+        assertThat(lastShares("""
+                edge a weight=50
+                origin o weight=50
+                1m fail a 15% *
+                end 25m
+                """)).containsEntry("o", 7_500);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3, 4000", "40, 5000"})
+    void a_partial_move_compares_the_reported_errors_of_its_destination(int errors, int share) {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50
+                30s signal b %d%%
+                1m fail a 12%% *
+                end 12m
+                """.formatted(errors))).containsEntry("a", share);
+    }
+
+    @Test
+    void a_partial_move_gives_a_cdn_in_its_hold_down_one_step() {
+        assertThat(lastShares("""
+                edge a weight=40
+                edge b weight=40
+                edge c weight=20 capacity=35%
+                1m fail a 100% *
+                2m fail b 10% *
+                3m fail a 0% *
+                14m fail a 100% *
+                16m fail a 0% *
+                end 25m
+                """)).containsEntry("a", 1_000);
+    }
+
+    @Test
+    void errors_of_the_origin_keep_no_users_on_an_edge_that_fails_far_more_than_another() {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50
+                origin o
+                1m fail o 20% *
+                1m fail a 8% *
+                1m fail b 8% *
+                10m fail a 35% *
+                seed 5
+                end 16m
+                """)).containsOnlyKeys("b");
+    }
+
+    @Test
+    void users_leave_an_origin_with_many_errors_for_an_edge_that_hides_most_of_them() {
+        assertThat(lastShares("""
+                edge a weight=100
+                origin o
+                1m fail a 100% *
+                5m fail o 40% *
+                8m fail a 8% *
+                seed 4
+                end 20m
+                """)).containsOnlyKeys("a");
+    }
+
+    @Test
+    void users_leave_an_origin_with_errors_in_steps_while_returns_are_frozen() {
+        assertThat(lastShares("""
+                edge a weight=100
+                origin o
+                10s fail a 100% *
+                20s freeze f returns until 1h
+                30s fail o 12% *
+                2m fail a 0% *
+                end 15m
+                """)).isEqualTo(Map.of("a", 1_000, "o", 9_000));
+    }
+
+    @Test
+    void users_leave_an_origin_with_errors_for_an_edge_whose_few_errors_stop_its_return() {
+        assertThat(lastShares("""
+                edge a weight=100
+                origin o
+                1m fail a 100% *
+                5m fail o 25% *
+                8m fail a 5% *
+                end 35m
+                """)).containsOnlyKeys("a");
+    }
+
+    @Test
+    void a_cdn_that_was_just_reduced_takes_users_of_one_that_fails_far_more() {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50
+                2m fail a 12% *
+                17m fail a 4% *
+                18m fail b 30% *
+                end 24m
+                """)).containsEntry("a", 3_500);
+    }
+}

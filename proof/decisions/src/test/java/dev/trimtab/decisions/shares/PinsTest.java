@@ -1,0 +1,324 @@
+package dev.trimtab.decisions.shares;
+
+import static dev.trimtab.decisions.shares.Runs.alarms;
+import static dev.trimtab.decisions.shares.Runs.lastShares;
+import static dev.trimtab.decisions.shares.Runs.lastSharesAt;
+import static dev.trimtab.decisions.shares.Runs.lastSharesIn;
+import static dev.trimtab.decisions.shares.Runs.allShares;
+import static dev.trimtab.decisions.shares.Runs.run;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.trimtab.decisions.cases.CaseText;
+import dev.trimtab.decisions.rules.Judge;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What happens during and after a pin. */
+@Tag("slow")
+class PinsTest {
+    @Test
+    void the_end_of_an_even_pin_does_not_change_a_single_answer() {
+        assertThat(Judge.run(CaseText.read("""
+                region default 100%
+                edge a weight=50
+                edge b weight=100
+                provider dns1 rfc2136
+                1m pin p1 default a=50%,b=50% until 3m
+                end 6m
+                """)).shares())
+                .singleElement()
+                .satisfies(answer -> assertThat(answer.bp()).containsOnlyKeys("b"));
+    }
+
+    @Test
+    void after_a_pin_the_one_answer_is_a_cdn_with_capacity_for_all() {
+        assertThat(lastShares("""
+                edge a weight=100
+                edge b capacity=80%
+                edge c
+                provider dns1 powerdns
+                provider dns2 rfc2136
+                1m pin p1 * b=70%,c=30% until 5m
+                2m fail a 100% *
+                end 6m
+                """)).containsOnlyKeys("c");
+    }
+
+    @Test
+    void after_a_pin_the_split_stays_while_its_largest_cdn_reports_errors() {
+        assertThat(lastShares("""
+                edge a weight=100
+                edge b
+                provider dns1 powerdns
+                provider dns2 rfc2136
+                1m pin p1 * a=70%,b=30% until 5m
+                2m signal a 10%
+                end 15m
+                """)).containsEntry("b", 3_000);
+    }
+
+    @Test
+    void after_a_pin_users_stay_on_a_standby_while_the_cdn_reports_errors() {
+        assertThat(lastShares("""
+                edge a weight=100
+                edge b
+                1m signal a 10%
+                2m pin p1 * a=50%,b=50% until 5m
+                end 15m
+                """)).containsEntry("b", 5_000);
+    }
+
+    @Test
+    void after_a_pin_with_one_answer_users_leave_a_dead_cdn_as_in_any_failover() {
+        assertThat(lastShares("""
+                edge a weight=100
+                edge b
+                origin o capacity=20%
+                provider dns1 powerdns
+                provider dns2 rfc2136
+                1m pin p1 * a=90%,o=10% until 5m
+                2m fail a 100% *
+                end 6m
+                """)).containsOnlyKeys("b");
+    }
+
+    @Test
+    void after_a_pin_with_one_answer_users_leave_the_origin() {
+        assertThat(lastShares("""
+                edge a weight=100
+                origin o capacity=100%
+                provider dns1 powerdns
+                provider dns2 rfc2136
+                1m pin p1 * a=40%,o=60% until 5m
+                end 6m
+                """)).containsOnlyKeys("a");
+    }
+
+    @Test
+    void after_a_pin_only_users_of_the_origin_go_to_reported_errors() {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50
+                origin o capacity=20%
+                1m pin p1 * a=5%,b=90%,o=5% until 5m
+                2m signal a 40%
+                end 15m
+                """)).isEqualTo(Map.of("a", 1_000, "b", 9_000));
+    }
+
+    @Test
+    void after_a_pin_a_few_reported_errors_keep_no_users_on_many() {
+        assertThat(lastShares("""
+                provider dns1 powerdns
+                provider dns2 rfc2136
+                edge a weight=100
+                edge b
+                1m pin p * a=60%,b=40% until 15m
+                2m signal a 3%
+                2m signal b 25%
+                3m fail b 25% *
+                end 16m
+                """)).containsOnlyKeys("a");
+    }
+
+    @Test
+    void after_a_pin_the_healthy_majority_takes_the_users_of_a_dead_cdn() {
+        assertThat(lastShares("""
+                provider dns1 powerdns
+                provider dns2 rfc2136
+                edge a weight=100
+                edge b
+                edge c
+                1m pin p * b=90%,c=10% until 15m
+                2m fail a 12% *
+                13m fail c 100% *
+                end 16m
+                """)).containsOnlyKeys("b");
+    }
+
+    @Test
+    void after_a_pin_the_split_stays_while_its_largest_cdn_fails_more_probes() {
+        assertThat(lastShares("""
+                provider dns1 powerdns
+                provider dns2 rfc2136
+                edge a weight=100
+                edge b
+                1m pin p * a=60%,b=40% until 15m
+                2m fail a 15% *
+                end 20m
+                """)).containsEntry("b", 4_000);
+    }
+
+    @Test
+    void after_a_pin_the_split_ends_even_if_no_cdn_can_ever_serve_all() {
+        assertThat(lastShares("""
+                edge a weight=100 capacity=80%
+                edge b capacity=80%
+                provider dns1 powerdns
+                provider dns2 rfc2136
+                1m pin p1 * a=70%,b=30% until 5m
+                end 8m
+                """)).containsOnlyKeys("a");
+    }
+
+    @Test
+    void users_leave_the_origin_up_to_a_rule_after_a_pin() {
+        assertThat(lastShares("""
+                settings fast
+                edge a weight=50
+                edge b weight=50 atMost=80%
+                origin o
+                1m pin p1 * b=50%,o=50% until 4m
+                2m fail a 100% *
+                end 15m
+                """)).isEqualTo(Map.of("b", 8000, "o", 2000));
+    }
+
+    @Test
+    void users_on_the_origin_go_to_a_limited_cdn_with_reported_errors_when_their_pin_ends() {
+        assertThat(lastShares("""
+                edge a weight=100 capacity=90%
+                edge b weight=100
+                origin o
+                1m pin p * a=25%,b=50%,o=25% until 5m
+                2m signal a 10%
+                end 8m
+                """)).isEqualTo(Map.of("a", 5000, "b", 5000));
+    }
+
+    @Test
+    void after_a_pin_one_answer_returns_only_with_approval() {
+        String text = """
+                settings default failback=manual
+                edge a weight=50
+                edge b weight=50
+                provider dns1 rfc2136
+                1m pin p * b=100% until 5m
+                end 8m
+                """;
+
+        assertThat(lastShares(text)).containsOnlyKeys("b");
+        assertThat(lastShares(text + "7m approve\n")).containsOnlyKeys("a");
+    }
+
+    @Test
+    void a_pin_to_a_sorry_page_is_written_although_all_cdns_work() {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50
+                static s
+                1m pin p * a=10%,s=90% until 30m
+                end 2m
+                """)).isEqualTo(Map.of("a", 1_000, "s", 9_000));
+    }
+
+    @Test
+    void an_older_pin_that_waits_behind_a_held_one_stops_no_failover() {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50
+                1m api dns1 fails
+                1m10s pin p * a=10%,b=90% until 30m
+                1m20s pin q * a=20%,b=80% until 30m
+                1m30s fail b 100% *
+                2m api dns1 works
+                end 4m
+                """)).containsOnlyKeys("a");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"rfc2136, o", "rfc2136, b", "powerdns, o", "powerdns, b"})
+    void the_rules_judge_a_pin_by_what_a_provider_with_one_answer_makes_of_it(String other, String limited) {
+        assertThat(lastSharesAt("dns1", """
+                edge a weight=100
+                edge b atMost=70%%
+                origin o capacity=80%%
+                provider dns1 rfc2136
+                provider dns2 %s
+                1m pin p * a=40%%,%s=60%% until 10m
+                end 2m
+                """.formatted(other, limited))).containsOnlyKeys("a");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            powerdns | pin p * a=1%,b=99% | 9900
+            powerdns | pin p * b=100%     | 10000
+            rfc2136  | pin p * b=100%     | 10000
+            rfc2136  | drain d a *        | 10000
+            """)
+    void a_partial_fault_during_a_pin_or_drain_needs_a_hold_down(String provider, String command, int shareBp) {
+        String text = """
+                edge a weight=60
+                edge b weight=40
+                provider dns1 %s
+                1m %s until 25m
+                2m fail a 15%% *
+                18m fail a 0%% *
+                """.formatted(provider, command);
+
+        assertThat(lastShares(text + "end 35m")).containsEntry("b", shareBp);
+        assertThat(lastShares(text + "end 50m").getOrDefault("b", 0)).isLessThan(shareBp);
+    }
+
+    @Test
+    void a_failover_after_a_pin_does_not_replace_the_approval_of_the_return() {
+        String text = """
+                settings fast failback=manual
+                provider dns1 rfc2136
+                edge a weight=40
+                edge b weight=30
+                edge c weight=30
+                1m pin p * b=100% until 3m
+                2m slow a 300% *
+                9m fail b 100% *
+                10m slow a 100% *
+                end 17m
+                """;
+
+        assertThat(lastShares(text)).containsOnlyKeys("c");
+        assertThat(lastShares(text + "16m approve\n")).containsOnlyKeys("a");
+    }
+
+    @Test
+    void an_even_pin_does_not_let_the_next_one_pass_a_rule() {
+        assertThat(lastSharesAt("dns1", """
+                edge a weight=40 atMost=70%
+                edge b weight=60
+                provider dns1 rfc2136
+                provider dns2 powerdns
+                1m pin p * a=50%,b=50% until 1h
+                2m pin q * a=60%,b=40% until 1h
+                end 3m
+                """)).containsOnlyKeys("b");
+    }
+
+    @Test
+    void a_partial_fault_during_a_pin_delays_no_failover() {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50
+                1m pin p * b=100% until 20m
+                2m fail a 15% *
+                21m fail b 100% *
+                end 21m15s
+                """)).containsOnlyKeys("a");
+    }
+
+    @Test
+    void two_slow_minutes_during_a_pin_delay_no_return() {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50
+                1m pin p * b=100% until 10m
+                5m slow a 400% *
+                7m slow a 100% *
+                end 11m
+                """)).containsEntry("a", 100);
+    }
+}

@@ -1,0 +1,183 @@
+package dev.trimtab.decisions.shares;
+
+import static dev.trimtab.decisions.shares.Runs.alarms;
+import static dev.trimtab.decisions.shares.Runs.lastShares;
+import static dev.trimtab.decisions.shares.Runs.lastSharesAt;
+import static dev.trimtab.decisions.shares.Runs.lastSharesIn;
+import static dev.trimtab.decisions.shares.Runs.allShares;
+import static dev.trimtab.decisions.shares.Runs.run;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.trimtab.decisions.cases.CaseText;
+import dev.trimtab.decisions.rules.Judge;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Where the users of a CDN go that is no longer configured. */
+@Tag("slow")
+class RemovedCdnsTest {
+    @Test
+    void users_of_a_removed_cdn_get_no_sorry_page_because_the_other_one_is_cold() {
+        var trace = Judge.run(CaseText.read("""
+                region default 100%
+                edge a weight=0 warm=90% cold=40%
+                edge b weight=10 warm=95% cold=40%
+                origin o capacity=40%
+                static s
+                1m weight a 10
+                1m remove b
+                end 5m
+                """));
+
+        assertThat(trace.shares()).allSatisfy(answer -> assertThat(answer.bp()).doesNotContainKey("s"));
+        assertThat(trace.alarms().toString()).contains("held by origin-load");
+    }
+
+    @Test
+    void users_of_a_removed_cdn_go_to_the_target_that_a_rule_allows() {
+        assertThat(lastShares("""
+                edge a weight=60
+                edge b weight=20 atMost=40%
+                edge c weight=20
+                1m remove a
+                end 2m
+                """)).isEqualTo(Map.of("b", 4_000, "c", 6_000));
+    }
+
+    @Test
+    void a_rule_does_not_push_users_of_a_removed_cdn_onto_a_full_one() {
+        assertThat(lastShares("""
+                edge a weight=60
+                edge b weight=20 atMost=40%
+                edge c weight=20 capacity=20%
+                1m remove a
+                end 2m
+                """)).containsEntry("c", 2_000);
+    }
+
+    @Test
+    void users_of_a_removed_cdn_wait_for_an_ending_one_instead_of_overloading_a_third() {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=20
+                edge c weight=50 capacity=60%
+                10s ending a
+                1m fail a 100% *
+                2m remove b
+                end 5m
+                """)).containsEntry("c", 6_000);
+    }
+
+    @Test
+    void users_of_a_removed_cdn_make_no_target_exceed_a_rule() {
+        assertThat(lastShares("""
+                edge a weight=50 atMost=30%
+                edge b weight=100
+                edge c weight=50
+                1m remove c
+                end 5m
+                """)).isEqualTo(Map.of("a", 3_000, "b", 7_000));
+    }
+
+    @Test
+    void no_failover_is_written_that_would_put_users_of_a_removed_cdn_on_the_dead_one() {
+        assertThat(lastShares("""
+                settings fast
+                edge a weight=100
+                edge b weight=30 capacity=50%
+                edge c
+                origin o capacity=40%
+                2m drain d a * for 1h
+                5m remove c
+                8m fail b 100% *
+                end 12m
+                """)).isEqualTo(Map.of("b", 5000, "c", 5000));
+    }
+
+    @Test
+    void a_pin_with_a_removed_cdn_keeps_the_weights_away_until_it_ends_but_no_failover() {
+        String text = """
+                edge a weight=50
+                edge b weight=50
+                edge c weight=20
+                1m pin p * a=90%,c=10% until 10m
+                2m remove c
+                """;
+
+        assertThat(lastShares(text + "end 9m")).isEqualTo(Map.of("a", 9_000, "b", 1_000));
+        assertThat(lastShares(text + "end 12m")).isEqualTo(Map.of("a", 5_000, "b", 5_000));
+        assertThat(lastShares(text + "4m fail a 100% *\nend 5m")).containsOnlyKeys("b");
+    }
+
+    @Test
+    void users_of_a_removed_cdn_wait_for_a_recovery_that_makes_an_overload_smaller() {
+        String text = """
+                settings fast
+                edge a weight=80
+                edge b weight=20 capacity=30%
+                edge c capacity=60%
+                30s fail b 100% *
+                1m remove a
+                3m fail b 0% *
+                """;
+        assertThat(lastShares(text + "end 3m")).containsOnlyKeys("a");
+        assertThat(lastShares(text + "end 10m")).isEqualTo(Map.of("b", 3_000, "c", 7_000));
+    }
+
+    @Test
+    void users_of_a_removed_cdn_go_to_a_cold_cache_before_a_full_origin() {
+        assertThat(lastShares("""
+                edge a weight=50 warm=95% cold=60%
+                edge b weight=10 warm=90% cold=40% atMost=20%
+                edge c weight=10 warm=95% cold=60%
+                origin o capacity=20%
+                1m fail c 100% *
+                2m fail a 100% *
+                5m remove b
+                15m fail c 0% *
+                end 15m30s
+                """)).containsEntry("c", 1_900).containsEntry("o", 1_463);
+    }
+
+    @Test
+    void full_cdns_share_the_users_of_a_removed_one_by_capacity() {
+        assertThat(lastShares("""
+                edge a weight=50 capacity=30%
+                edge b weight=50 capacity=50%
+                edge c weight=50
+                1m remove c
+                end 5m
+                """)).isEqualTo(Map.of("a", 3_750, "b", 6_250));
+    }
+
+    @Test
+    void users_of_a_removed_cdn_go_to_a_recovered_one_before_the_origin() {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50
+                origin o
+                1m fail b 100% *
+                3m fail b 0% *
+                15m remove a
+                end 16m
+                """)).containsOnlyKeys("b");
+    }
+
+    @Test
+    void removing_a_cdn_sends_nobody_to_the_sorry_page() {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50
+                origin o capacity=20%
+                static s
+                1m fail b 100% *
+                5m remove a
+                end 10m
+                """)).containsOnlyKeys("a");
+    }
+}

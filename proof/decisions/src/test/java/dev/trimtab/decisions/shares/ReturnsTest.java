@@ -1,0 +1,274 @@
+package dev.trimtab.decisions.shares;
+
+import static dev.trimtab.decisions.shares.Runs.alarms;
+import static dev.trimtab.decisions.shares.Runs.lastShares;
+import static dev.trimtab.decisions.shares.Runs.lastSharesAt;
+import static dev.trimtab.decisions.shares.Runs.lastSharesIn;
+import static dev.trimtab.decisions.shares.Runs.allShares;
+import static dev.trimtab.decisions.shares.Runs.run;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.trimtab.decisions.cases.CaseText;
+import dev.trimtab.decisions.rules.Judge;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** When users return, and in which steps. */
+@Tag("slow")
+class ReturnsTest {
+    @ParameterizedTest
+    @CsvSource({"3, 1", "3, 3", "5, 3"})
+    void the_last_failures_of_an_outage_do_not_restart_the_hold_down(int networks, int probes) {
+        assertThat(lastShares("""
+                settings default networks=%d probes=%d
+                edge a weight=50
+                edge b weight=50
+                1m fail a 100%% *
+                5m fail a 0%% *
+                end 27m
+                """.formatted(networks, probes))).containsEntry("a", 100);
+    }
+
+    @Test
+    void displaced_users_stay_on_the_better_edge_during_a_hold_down() {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50
+                edge c weight=50
+                1m fail b 100% * only=network
+                5m fail a 100% *
+                7m fail a 0% *
+                end 10m
+                """)).isEqualTo(Map.of("b", 3_333, "c", 6_667));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2h, 49m, 10000", "45m, 49m, 9900", "2h, 54m, 9900"})
+    void a_return_waits_for_a_network_that_is_down_but_not_for_ever(String until, String end, int share) {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50
+                10m fail a 100%% * only=network
+                10m fail a 100%% *
+                12m fail a 0%% *
+                %s fail a 0%% * only=network
+                end %s
+                """.formatted(until, end))).containsEntry("b", share);
+    }
+
+    @Test
+    void a_return_pauses_when_a_silent_network_reports_that_the_outage_goes_on() {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50
+                1m fail a 100% * only=network
+                1m fail a 100% *
+                3m fail a 0% *
+                30m silent default-0
+                32m heard default-0
+                end 42m
+                """)).containsEntry("a", 100);
+    }
+
+    @Test
+    void a_hold_down_and_a_return_at_full_edges_need_no_rebalancing() {
+        assertThat(Judge.run(CaseText.read("""
+                region default 60%
+                region de 40%
+                edge a weight=50 capacity=70%
+                edge b weight=50 capacity=60%
+                origin o capacity=10%
+                1m fail a 100% de
+                3m demand 120%
+                5m fail a 0% de
+                end 45m
+                """)).why())
+                .filteredOn(why -> why.t() > 600 && why.text().startsWith("WRITE"))
+                .hasSize(4)
+                .allSatisfy(why -> assertThat(why.text()).startsWith("WRITE RETURN"));
+    }
+
+    /** With these demands, the configured shares stay below the reserves, reach them, or need them. */
+    @ParameterizedTest
+    @ValueSource(ints = {112, 114, 117})
+    void regions_of_different_sizes_return_between_two_full_edges(int demand) {
+        var trace = Judge.run(CaseText.read("""
+                region default 60%%
+                region de 40%%
+                edge a weight=50 capacity=60%%
+                edge b weight=50 capacity=60%%
+                1m fail a 100%% de
+                5m fail a 0%% de
+                10m demand %d%%
+                end 55m
+                """.formatted(demand)));
+
+        assertThat(trace.shares().reversed().subList(0, 2))
+                .allSatisfy(answer -> assertThat(answer.bp()).isEqualTo(Map.of("a", 5_000, "b", 5_000)));
+        assertThat(trace.why())
+                .filteredOn(why -> why.t() > 900 && why.text().startsWith("WRITE"))
+                .hasSize(6);
+    }
+
+    @Test
+    void a_small_region_returns_between_two_edges_without_spare_capacity() {
+        assertThat(Judge.run(CaseText.read("""
+                region default 70%
+                region de 30%
+                edge a weight=50 capacity=50%
+                edge b weight=50 capacity=50%
+                1m fail a 100% de
+                5m fail a 0% de
+                end 55m
+                """)).why())
+                .last()
+                .matches(why -> why.text().endsWith("shares are as planned"));
+    }
+
+    @Test
+    void after_a_restart_a_return_waits_for_enough_probes() {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50
+                1m fail a 100% *
+                3m fail a 0% *
+                28m30s fail a 20% *
+                33m restart
+                end 35m
+                """)).containsEntry("a", 1_100);
+    }
+
+    @Test
+    void users_on_the_origin_return_to_the_cdn_that_works_in_every_network() {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50
+                origin o
+                1m fail a 100% *
+                1m fail b 100% *
+                3m fail a 0% *
+                3m fail b 0% *
+                3m fail a 100% * only=network
+                end 40m
+                """)).containsOnlyKeys("b", "o");
+    }
+
+    @Test
+    void a_lucky_run_of_probes_does_not_continue_a_return() {
+        assertThat(lastShares("""
+                edge a weight=100
+                edge b
+                1m fail a 100% *
+                3m fail a 0% *
+                40m fail a 14% *
+                end 70m
+                """)).containsEntry("a", 3_100);
+    }
+
+    @Test
+    void a_small_full_cdn_does_not_keep_users_from_a_recovered_one() {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=40
+                edge c weight=10 capacity=15%
+                1m fail a 100% *
+                2m fail a 0% *
+                3m fail b 15% *
+                end 12m
+                """)).containsKey("a");
+    }
+
+    @Test
+    void a_short_peak_of_reported_errors_releases_no_return() {
+        assertThat(lastShares("""
+                settings fast
+                edge a weight=100
+                edge b
+                1m drain d a * until 3m
+                2m signal a 10%
+                5m signal b 25%
+                5m20s signal b 0%
+                end 7m
+                """)).containsOnlyKeys("b");
+    }
+
+    @Test
+    void a_return_fills_a_cdn_up_to_its_rule() {
+        assertThat(lastShares("""
+                settings fast
+                edge a weight=70
+                edge b weight=30 atMost=43%
+                origin o
+                1m fail a 100% *
+                1m fail b 100% *
+                5m fail b 0% *
+                end 20m
+                """)).isEqualTo(Map.of("b", 4300, "o", 5700));
+    }
+
+    @Test
+    void another_cdn_empties_the_origin_when_a_rule_stops_a_return() {
+        assertThat(lastShares("""
+                settings fast
+                edge a weight=60 atMost=65%
+                edge b weight=30
+                edge c weight=10
+                origin o
+                1m fail a 100% *
+                1m fail b 100% *
+                1m fail c 100% *
+                3m fail a 0% *
+                3m fail c 0% *
+                end 15m
+                """)).isEqualTo(Map.of("a", 6500, "c", 3500));
+    }
+
+    @Test
+    void users_who_cannot_leave_a_dead_cdn_hold_no_return_that_leaves_their_room_alone() {
+        assertThat(lastSharesIn("default", """
+                settings fast
+                region de 50%
+                edge a weight=100
+                edge b capacity=30%
+                edge c
+                1m fail c 100% de
+                2m fail a 100% *
+                5m fail a 0% default
+                end 12m
+                """)).containsOnlyKeys("a");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"manual", "window windowFrom=200 windowTo=260"})
+    void no_rebalancing_brings_users_back_while_returns_wait(String failback) {
+        assertThat(lastShares("""
+                settings default failback=%s
+                edge a weight=40
+                edge b weight=30
+                edge c weight=30
+                2m fail a 100%% *
+                4m fail a 0%% *
+                30m fail b 12%% *
+                45m fail b 0%% *
+                end 72m
+                """.formatted(failback))).isEqualTo(Map.of("b", 3_000, "c", 7_000));
+    }
+
+    @Test
+    void lasting_errors_during_a_return_need_a_new_hold_down() {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50
+                1m fail a 100% *
+                3m fail a 0% *
+                25m fail a 12% *
+                45m fail a 0% *
+                end 65m
+                """)).containsEntry("a", 100);
+    }
+}

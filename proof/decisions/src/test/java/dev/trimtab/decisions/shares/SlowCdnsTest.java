@@ -1,0 +1,346 @@
+package dev.trimtab.decisions.shares;
+
+import static dev.trimtab.decisions.shares.Runs.alarms;
+import static dev.trimtab.decisions.shares.Runs.lastShares;
+import static dev.trimtab.decisions.shares.Runs.lastSharesAt;
+import static dev.trimtab.decisions.shares.Runs.lastSharesIn;
+import static dev.trimtab.decisions.shares.Runs.allShares;
+import static dev.trimtab.decisions.shares.Runs.run;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.trimtab.decisions.cases.CaseText;
+import dev.trimtab.decisions.rules.Judge;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** When latency moves users, and when it keeps them away. */
+@Tag("slow")
+class SlowCdnsTest {
+    @Test
+    void users_return_from_the_origin_to_edges_that_are_only_slow() {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50
+                origin o
+                1m fail a 100% *
+                1m fail b 100% *
+                4m fail a 0% *
+                4m fail b 0% *
+                4m slow a 170% *
+                4m slow b 170% *
+                end 31m
+                """)).isEqualTo(Map.of("a", 600, "b", 600, "o", 8_800));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "7m fail b 15% *, 12m fail b 0% *, 1000",
+        "30m slow b 400% *, 31m slow b 100% *, 1000",
+        "30m slow b 400% *, '', 7500"
+    })
+    void with_manual_failback_users_leave_only_while_a_slow_or_early_fault_lasts(String begin, String end, int share) {
+        assertThat(lastShares("""
+                settings default failback=manual
+                edge a weight=50
+                edge b weight=50
+                1m fail a 100%% *
+                3m fail a 0%% *
+                %s
+                %s
+                seed 2
+                end 45m
+                """.formatted(begin, end))).containsEntry("a", share);
+    }
+
+    @Test
+    void users_of_a_slow_edge_do_not_follow_small_changes_of_demand() {
+        assertThat(lastShares("""
+                edge a weight=50 capacity=70%
+                edge b weight=50
+                0s demand 101%
+                1m slow b 300% *
+                10m demand 120%
+                15m demand 112%
+                end 25m
+                """)).containsEntry("a", 5_541);
+    }
+
+    @Test
+    void free_room_goes_to_users_of_the_origin_before_those_of_a_slow_edge() {
+        assertThat(lastShares("""
+                edge a weight=50 capacity=80%
+                edge b weight=50 capacity=60%
+                origin o capacity=60%
+                1m slow b 300% *
+                10m demand 170%
+                25m demand 130%
+                end 30m
+                """)).containsEntry("o", 625);
+    }
+
+    @Test
+    void a_restart_sends_no_users_back_to_a_cdn_that_is_still_slow() {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50
+                1m slow a 500% *
+                10m restart
+                end 45m
+                """)).containsEntry("a", 2_500);
+    }
+
+    @Test
+    void after_a_restart_users_return_when_the_cdn_is_fast_again() {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50
+                1m slow a 500% *
+                10m restart
+                15m slow a 100% *
+                end 50m
+                """)).containsEntry("a", 5_000);
+    }
+
+    @Test
+    void a_restart_does_not_continue_a_return_to_a_slow_cdn() {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50
+                1m fail a 100% *
+                3m fail a 0% *
+                27m slow a 500% *
+                40m restart
+                end 50m
+                """)).containsEntry("a", 100);
+    }
+
+    @Test
+    void a_cdn_that_was_always_slower_gets_its_users_back_after_a_gap_in_the_reports() {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50
+                0s slow a 300% *
+                1s restart
+                10m fail a 12% *
+                25m fail a 0% *
+                35m silent default-0,default-1
+                38m heard default-0,default-1
+                end 80m
+                """)).containsEntry("a", 5_000);
+    }
+
+    @Test
+    void users_leave_a_standby_with_errors_for_their_slow_cdn() {
+        assertThat(lastShares("""
+                edge a weight=100
+                edge b
+                1m slow a 500% *
+                25m fail b 10% *
+                end 70m
+                """)).containsOnlyKeys("a");
+    }
+
+    @Test
+    void a_cdn_that_was_slow_around_its_outage_gets_its_users_back() {
+        assertThat(lastShares("""
+                settings default
+                edge a weight=50
+                edge b weight=50
+                0s slow a 400% *
+                1s restart
+                30m slow a 1500% *
+                40m fail a 100% *
+                45m fail a 0% *
+                50m slow a 400% *
+                end 75m
+                """)).containsKey("a");
+    }
+
+    @Test
+    void after_a_restart_a_slow_cdn_soon_takes_users_of_one_with_errors() {
+        assertThat(lastShares("""
+                settings default
+                edge a weight=50
+                edge b weight=50
+                1m slow a 500% *
+                20m restart
+                22m fail b 25% *
+                end 29m
+                """)).containsEntry("a", 3_500);
+    }
+
+    @Test
+    void an_outage_is_not_taken_for_a_restart() {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50
+                0s slow a 400% *
+                1s restart
+                30m slow a 700% *
+                40m fail a 100% *
+                45m fail a 0% *
+                45m slow a 500% *
+                end 70m
+                """)).containsKey("a");
+    }
+
+    @Test
+    void a_cdn_still_counts_as_slow_after_an_outage_of_the_fast_one() {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50
+                1m slow a 500% *
+                20m restart
+                30m fail b 100% *
+                60m fail b 0% *
+                end 92m
+                """)).containsEntry("a", 2_500);
+    }
+
+    @Test
+    void users_leave_a_standby_with_errors_for_a_recovered_cdn_that_is_slow() {
+        assertThat(lastShares("""
+                edge a weight=100
+                edge b
+                1m fail a 100% *
+                5m fail a 0% *
+                5m slow a 300% *
+                10m fail b 15% *
+                end 30m
+                """)).containsOnlyKeys("a");
+    }
+
+    @Test
+    void a_day_after_a_cdn_became_slow_a_restarted_controller_accepts_its_latency() {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50
+                1m slow a 500% *
+                10m restart
+                end 24h25m
+                """)).containsEntry("a", 3_500);
+    }
+
+    @Test
+    void users_leave_errors_for_a_slow_cdn_during_its_hold_down() {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50
+                1m slow a 200% *
+                5m fail a 100% *
+                7m fail a 0% *
+                8m fail b 15% *
+                end 18m
+                """)).containsKey("a");
+    }
+
+    @Test
+    void a_slow_cdn_that_had_failed_makes_room_for_a_failover_in_another_region() {
+        var answers = Judge.run(CaseText.read("""
+                region default 60%
+                region de 40%
+                edge a weight=50
+                edge b weight=50 capacity=80%
+                1m fail a 100% *
+                5m fail a 0% default
+                5m slow a 200% default
+                end 8m
+                """)).shares().stream()
+                .filter(answer -> answer.region().equals("de"))
+                .toList();
+
+        assertThat(answers.getLast().bp()).containsOnlyKeys("b");
+    }
+
+    @Test
+    void users_of_the_origin_do_not_wait_for_a_slow_cdn() {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50
+                origin o
+                1m pin p * a=10%,b=50%,o=40% until 6m
+                2m slow a 400% *
+                end 8m
+                """)).isEqualTo(Map.of("a", 1_000, "b", 9_000));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"drain d b * until 1h", "capacity b 25%"})
+    void users_leave_the_origin_for_a_slow_cdn_if_the_healthy_one_cannot_take_them(String event) {
+        assertThat(lastShares("""
+                settings fast
+                edge a weight=80
+                edge b weight=20
+                origin o
+                1m %s
+                2m fail a 100%% *
+                5m fail a 0%% *
+                5m slow a 180%% *
+                end 12m
+                """.formatted(event))).containsKey("a").doesNotContainKey("o");
+    }
+
+    @Test
+    void a_move_for_latency_delays_no_move_away_from_errors() {
+        assertThat(lastSharesIn("de", """
+                region de 50%
+                edge a weight=50
+                edge b weight=50
+                1m slow a 400% default
+                6m fail b 25% de
+                end 11m
+                """))
+                .hasEntrySatisfying("a", bp -> assertThat(bp).isGreaterThan(5_000));
+    }
+
+    @Test
+    void a_return_to_a_slow_cdn_takes_no_users_of_a_healthy_one() {
+        var answers = Judge.run(CaseText.read("""
+                settings fast
+                region default 100%
+                edge a weight=70
+                edge b weight=30 capacity=58%
+                origin o
+                2m fail a 100% *
+                5m fail a 0% *
+                5m slow a 400% *
+                5m slow o 400% *
+                end 15m
+                """)).shares();
+
+        assertThat(answers.subList(1, answers.size()))
+                .allSatisfy(answer -> assertThat(answer.bp()).containsEntry("b", 5_800));
+        assertThat(answers.getLast().bp()).containsOnlyKeys("a", "b");
+    }
+
+    @Test
+    void users_of_the_origin_return_before_those_of_a_slow_cdn() {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50 capacity=70%
+                origin o
+                1m fail a 100% *
+                2m fail a 0% *
+                24m slow b 500% *
+                end 30m
+                """)).isEqualTo(Map.of("a", 1_100, "b", 7_000, "o", 1_900));
+    }
+
+    @Test
+    void a_slow_cdn_that_users_left_relieves_a_far_slower_one() {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50
+                1m fail a 100% *
+                3m fail a 0% *
+                3m slow a 200% *
+                3m slow b 1500% *
+                end 25m
+                """)).containsEntry("a", 1_000);
+    }
+}

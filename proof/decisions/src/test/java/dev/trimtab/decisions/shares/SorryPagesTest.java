@@ -1,0 +1,225 @@
+package dev.trimtab.decisions.shares;
+
+import static dev.trimtab.decisions.shares.Runs.alarms;
+import static dev.trimtab.decisions.shares.Runs.lastShares;
+import static dev.trimtab.decisions.shares.Runs.lastSharesAt;
+import static dev.trimtab.decisions.shares.Runs.lastSharesIn;
+import static dev.trimtab.decisions.shares.Runs.allShares;
+import static dev.trimtab.decisions.shares.Runs.run;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.trimtab.decisions.cases.CaseText;
+import dev.trimtab.decisions.rules.Judge;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** When users get a sorry page, and when they leave it. */
+@Tag("slow")
+class SorryPagesTest {
+    /** With these seeds, the first probes of the origin pass, or the attribution is late when a dies. */
+    @ParameterizedTest
+    @ValueSource(ints = {2, 4, 5, 26, 28})
+    void errors_of_the_origin_send_no_users_to_it_or_to_the_sorry_page(int seed) {
+        var answers = Judge.run(CaseText.read("""
+                region default 100%%
+                edge a weight=50
+                edge b weight=50
+                origin o capacity=20%%
+                static s
+                1m fail o 30%% *
+                1m fail a 30%% *
+                1m fail b 30%% *
+                15m fail a 100%% *
+                seed %d
+                end 20m
+                """.formatted(seed))).shares();
+
+        assertThat(answers).allSatisfy(answer -> assertThat(answer.bp()).doesNotContainKeys("o", "s"));
+        assertThat(answers.getLast().bp()).containsOnlyKeys("b");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 3})
+    void cdns_that_answer_three_requests_of_ten_are_better_than_a_sorry_page(int seed) {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50
+                static s
+                5m fail a 70%% *
+                5m fail b 70%% *
+                seed %d
+                end 25m
+                """.formatted(seed))).doesNotContainKey("s");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"30, 1", "30, 3", "60, 1", "60, 2"})
+    void rare_probes_do_not_make_a_partial_fault_look_like_an_outage(int interval, int seed) {
+        assertThat(lastShares("""
+                settings default interval=%d
+                edge a weight=50
+                edge b weight=50
+                static s
+                5m fail a 60%% *
+                5m fail b 60%% *
+                seed %d
+                end 1h
+                """.formatted(interval, seed))).isEqualTo(Map.of("a", 5_000, "b", 5_000));
+    }
+
+    @Test
+    void users_do_not_pass_through_the_sorry_page_on_their_way_to_the_origin() {
+        var answers = Judge.run(CaseText.read("""
+                region default 100%
+                settings default probes=2 networks=5
+                edge a weight=50
+                edge b weight=50 capacity=60%
+                edge c weight=50
+                origin o
+                static s
+                1m fail a 40% * only=page2
+                1m fail b 40% * only=page2
+                1m fail c 40% * only=page2
+                1m fail o 40% * only=page2
+                3m fail a 100% *
+                3m fail b 80% *
+                3m fail c 80% *
+                seed 173
+                end 6m
+                """)).shares();
+
+        assertThat(answers).allSatisfy(answer -> assertThat(answer.bp()).doesNotContainKey("s"));
+        assertThat(answers.getLast().bp()).containsKey("o").doesNotContainKey("a");
+    }
+
+    @Test
+    void users_of_a_sorry_page_wait_for_edges_that_recover_just_after_their_origin() {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50
+                origin o
+                static s
+                1m fail a 100% *
+                1m fail b 100% *
+                1m fail o 100% *
+                5m fail o 0% *
+                5m10s fail a 0% *
+                5m10s fail b 0% *
+                end 7m
+                """)).isEqualTo(Map.of("a", 5_000, "b", 5_000));
+    }
+
+    @Test
+    void edges_may_recover_later_than_their_origin_after_a_short_outage() {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50
+                origin o
+                1m fail a 100% *
+                1m fail b 100% *
+                1m fail o 100% *
+                1m40s fail o 0% *
+                2m10s fail a 0% *
+                2m10s fail b 0% *
+                end 6m
+                """)).containsOnlyKeys("a", "b");
+    }
+
+    @Test
+    void a_page_that_fails_everywhere_keeps_no_users_on_a_sorry_page() {
+        assertThat(lastShares("""
+                settings default probes=3
+                edge a weight=50
+                edge b weight=50
+                static s
+                1m fail a 100% *
+                1m fail b 100% *
+                5m fail a 0% *
+                5m fail b 0% *
+                1m fail a 100% * only=page2
+                1m fail b 100% * only=page2
+                end 9m
+                """)).doesNotContainKey("s");
+    }
+
+    @Test
+    void a_sorry_page_in_another_region_keeps_no_users_on_the_better_cache() {
+        assertThat(Judge.run(CaseText.read("""
+                region default 50%
+                region de 50%
+                edge a weight=50 warm=95% cold=20%
+                edge b weight=50 warm=90% cold=80%
+                origin o capacity=90%
+                static s
+                1m fail a 100% de
+                1m fail b 100% de
+                1m fail o 100% de
+                6m weight a 0
+                end 7m
+                """)).shares().getLast().bp()).containsOnlyKeys("b");
+    }
+
+    @Test
+    void an_edge_that_outlives_the_origin_is_better_than_a_sorry_page() {
+        assertThat(lastShares("""
+                edge a weight=100
+                origin o
+                static s
+                1m fail a 100% *
+                5m fail a 20% *
+                12m fail o 100% *
+                end 16m
+                """)).containsOnlyKeys("a");
+    }
+
+    @Test
+    void with_one_answer_a_late_failover_prefers_a_small_cdn_to_the_sorry_page() {
+        assertThat(lastShares("""
+                settings default automation=recommend
+                edge a weight=100
+                edge b capacity=60%
+                static s
+                provider dns1 rfc2136
+                10s approve
+                2m fail a 100% *
+                5m approve
+                end 6m
+                """)).containsOnlyKeys("b");
+    }
+
+    @Test
+    void the_headroom_of_the_origin_keeps_nobody_on_a_sorry_page_after_an_outage() {
+        assertThat(lastShares("""
+                edge a weight=50 warm=90% cold=40%
+                edge b weight=50 warm=90% cold=40%
+                origin o capacity=10%
+                static s
+                1m fail a 100% *
+                1m fail b 100% *
+                1m fail o 100% *
+                4m fail a 0% *
+                4m fail b 0% *
+                4m fail o 0% *
+                end 10m
+                """)).containsOnlyKeys("a", "b");
+    }
+
+    @Test
+    void another_region_makes_room_before_anybody_gets_the_sorry_page() {
+        assertThat(lastSharesIn("de", """
+                region de 33%
+                edge a weight=50
+                edge b weight=50 capacity=60%
+                static s
+                0s automation recommend
+                1m fail a 100% de
+                4m approve
+                end 5m
+                """)).containsOnlyKeys("b");
+    }
+}

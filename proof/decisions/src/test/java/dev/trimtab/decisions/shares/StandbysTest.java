@@ -1,0 +1,203 @@
+package dev.trimtab.decisions.shares;
+
+import static dev.trimtab.decisions.shares.Runs.alarms;
+import static dev.trimtab.decisions.shares.Runs.lastShares;
+import static dev.trimtab.decisions.shares.Runs.lastSharesAt;
+import static dev.trimtab.decisions.shares.Runs.lastSharesIn;
+import static dev.trimtab.decisions.shares.Runs.allShares;
+import static dev.trimtab.decisions.shares.Runs.run;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.trimtab.decisions.cases.CaseText;
+import dev.trimtab.decisions.rules.Judge;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Which standby gets users, and when they leave it. */
+@Tag("slow")
+class StandbysTest {
+    @Test
+    void a_recovered_standby_takes_users_from_the_origin() {
+        assertThat(lastShares("""
+                edge a weight=100
+                edge b weight=0
+                origin o
+                1m fail a 100% *
+                1m fail b 100% *
+                3m fail b 0% *
+                end 30m
+                """)).isEqualTo(Map.of("b", 1_100, "o", 8_900));
+    }
+
+    @Test
+    void a_return_empties_the_origin_before_a_standby() {
+        assertThat(lastShares("""
+                edge a weight=100
+                edge b weight=0 capacity=50%
+                origin o
+                1m fail a 100% *
+                10m fail a 0% *
+                end 36m
+                """)).isEqualTo(Map.of("a", 1_100, "b", 5_000, "o", 3_900));
+    }
+
+    @Test
+    void a_standby_with_errors_comes_after_a_healthy_one() {
+        assertThat(lastShares("""
+                edge a weight=100
+                edge s
+                edge t
+                1m fail s 12% *
+                20m fail a 100% *
+                seed 2
+                end 22m
+                """)).containsOnlyKeys("t");
+    }
+
+    @Test
+    void users_go_from_the_origin_to_a_standby_in_steps_when_it_has_room() {
+        assertThat(lastShares("""
+                edge a weight=100
+                edge b capacity=40%
+                origin o
+                1m fail a 100% *
+                10m capacity b 100%
+                end 17m
+                """)).containsEntry("b", 6_000);
+    }
+
+    @Test
+    void users_leave_a_standby_with_errors_for_one_without() {
+        assertThat(lastShares("""
+                edge a weight=100
+                edge b
+                edge c
+                1m fail a 100% *
+                3m fail b 12% *
+                end 25m
+                """)).containsOnlyKeys("c");
+    }
+
+    @Test
+    void users_leave_a_standby_with_errors_although_returns_are_frozen() {
+        assertThat(lastShares("""
+                edge a weight=100
+                edge b
+                1m fail a 100% *
+                2m freeze f1 returns until 2h
+                3m fail a 0% *
+                25m fail b 12% *
+                end 45m
+                """)).containsOnlyKeys("a");
+    }
+
+    @Test
+    void a_standby_with_errors_does_not_wait_for_a_hold_down_beside_one_without() {
+        assertThat(lastShares("""
+                edge a weight=100
+                edge s standby=2%
+                edge t standby=2%
+                1m fail a 100% *
+                3m fail a 0% *
+                7m fail s 17% *
+                end 15m
+                """)).containsOnlyKeys("t");
+    }
+
+    @Test
+    void a_failover_prefers_the_standby_without_reported_errors() {
+        assertThat(lastShares("""
+                edge a weight=100
+                edge s standby=1%
+                edge t standby=1%
+                1m signal s 10%
+                2m fail a 100% *
+                end 4m
+                """)).containsEntry("t", 9_900);
+    }
+
+    @Test
+    void users_of_a_standby_with_errors_wait_for_their_return_on_another_one() {
+        assertThat(lastShares("""
+                edge a weight=100
+                edge s
+                edge t
+                1m fail a 100% *
+                3m fail a 0% *
+                3m fail s 12% *
+                end 25m
+                """)).containsOnlyKeys("a", "t");
+    }
+
+    @Test
+    void a_failover_prefers_the_standby_with_fewer_reported_errors() {
+        assertThat(lastShares("""
+                edge a weight=100
+                edge s
+                edge t
+                1m signal s 50%
+                1m signal t 6%
+                2m fail a 100% *
+                end 4m
+                """)).containsOnlyKeys("t");
+    }
+
+    @Test
+    void a_return_empties_the_standby_with_errors_first() {
+        assertThat(lastShares("""
+                edge a weight=100
+                edge b
+                edge c capacity=30%
+                1m fail a 100% *
+                3m fail a 0% *
+                20m fail b 15% *
+                end 62m
+                """)).containsOnlyKeys("a", "c");
+    }
+
+    @Test
+    void a_signal_starts_no_move_to_another_standby() {
+        assertThat(lastShares("""
+                edge a weight=100
+                edge b
+                edge c
+                1m signal b 3%
+                2m fail c 100% *
+                4m fail c 0% *
+                15m fail a 100% *
+                32m signal b 0%
+                end 35m
+                """)).containsOnlyKeys("b");
+    }
+
+    @Test
+    void a_standby_with_few_reported_errors_comes_before_one_with_many_failed_probes() {
+        assertThat(lastShares("""
+                edge a weight=100
+                edge c
+                edge b
+                1m fail c 15% *
+                1m signal b 4%
+                35m fail a 100% *
+                end 37m
+                """)).containsOnlyKeys("b");
+    }
+
+    @Test
+    void users_leave_a_standby_with_errors_if_their_return_is_stuck() {
+        assertThat(lastShares("""
+                settings default changesPerHour=8
+                edge a weight=100
+                edge s
+                1m fail a 100% *
+                3m fail a 0% *
+                30m fail s 15% *
+                end 42m
+                """)).containsOnlyKeys("a");
+    }
+}
