@@ -4,12 +4,9 @@ import java.io.IOException;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.ServerSocket;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Queue;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.stream.IntStream;
 
 /**
  * Finds loopback ports for servers that are started later.
@@ -28,19 +25,22 @@ public final class FreePort {
     /** Referenced so that the garbage collector does not close them. */
     private static final List<DatagramSocket> OWNED = new ArrayList<>();
 
-    private static final Queue<Integer> UNUSED = new ArrayDeque<>();
+    /** Blocks begin at multiples of their size, so such a number means that the last block is used up. */
+    private static int next;
 
     private FreePort() {}
 
     /** A port that is free for TCP and UDP, and that no running test process has been given. */
     public static synchronized int any() {
-        while (UNUSED.isEmpty()) {
-            int first = ownAnotherBlock();
-            IntStream.range(first + 1, first + BLOCK_SIZE)
-                    .filter(FreePort::free)
-                    .forEach(UNUSED::add);
+        while (true) {
+            if (next % BLOCK_SIZE == 0) {
+                next = ownAnotherBlock() + 1;
+            }
+            int port = next++;
+            if (free(port)) {
+                return port;
+            }
         }
-        return UNUSED.remove();
     }
 
     /** Starts at a random block, because servers of a process that has just ended may still use its ports. */
