@@ -68,7 +68,7 @@ public final class Trouble implements WriteLanes {
     /** Fails the test after an exception that it did not cause. The control loop only reports those. */
     public void add(List<Event> events, Event event) {
         if (event.type() == Event.Type.ROUND_FAILED
-                && event.sentence().startsWith("java.")
+                && event.sentence().contains("Exception")
                 && !event.sentence().endsWith(REFUSAL)) {
             throw new AssertionError(event.sentence());
         }

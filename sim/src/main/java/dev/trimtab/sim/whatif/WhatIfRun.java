@@ -1,6 +1,5 @@
 package dev.trimtab.sim.whatif;
 
-import dev.trimtab.core.event.Event;
 import dev.trimtab.core.name.Network;
 import dev.trimtab.core.name.ProbeId;
 import dev.trimtab.core.name.ProviderId;
@@ -99,11 +98,7 @@ final class WhatIfRun {
                         new TargetId(name.name(), target.cdn()), name.hosts().getFirst(), PAGE, AddressFamily.V4))
                 .toList();
         this.world = new SimWorld(name.providers(), can, start);
-        this.controller = world.controller("whatif", alone.build(), event -> {
-            if (event.type() == Event.Type.ROUND_FAILED) {
-                throw new IllegalStateException(event.sentence());
-            }
-        });
+        this.controller = world.controller("whatif", alone.build(), event -> {});
         this.probedAt = start;
     }
 

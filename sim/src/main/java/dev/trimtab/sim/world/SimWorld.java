@@ -60,7 +60,15 @@ public class SimWorld {
                 .toList();
         SimController.Ports ports = new SimController.Ports(
                 feed, own.plans(), own.interventions(), election.of(id, this::now), providers, lanes, this::now);
-        return new SimController(this, id, spec, events, ports);
+        return new SimController(this, id, spec, events.andThen(SimWorld::stopIfRoundFailed), ports);
+    }
+
+    /** The control loop only reports an exception and leaves DNS unchanged. A simulation would present that as a decision. */
+    private static void stopIfRoundFailed(Event event) {
+        if (event.type() == Event.Type.ROUND_FAILED) {
+            throw new IllegalStateException(
+                    "the simulated controller failed at " + event.at() + ": " + event.sentence());
+        }
     }
 
     public Instant now() {

@@ -358,10 +358,6 @@ public final class EngineRun {
     }
 
     private void recordAlarm(Event event) {
-        // The control loop catches exceptions and leaves DNS unchanged, which most rules accept.
-        if (event.type() == Event.Type.ROUND_FAILED) {
-            throw new IllegalStateException("the engine failed in second " + second + ": " + event.sentence());
-        }
         if (event.type().severity().compareTo(Event.Severity.WARNING) >= 0
                 || event.type() == Event.Type.FAILOVER_UNBLOCKED) {
             String blocker = event.facts().getOrDefault("blocker", "");
