@@ -4,6 +4,7 @@ import dev.trimtab.core.health.Verdict;
 import dev.trimtab.core.intervention.Intervention;
 import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.RegionId;
+import dev.trimtab.core.spec.CdnKind;
 import java.util.List;
 import java.util.Optional;
 
@@ -24,12 +25,26 @@ record Drains(Situation situation, RegionId region, Planner.Refused refused) imp
 
     private List<List<CdnId>> takers(Intervention.Drain drain, Target from) {
         List<List<CdnId>> groups = destinations()
-                .ranked(to -> !to.sorryPage()
-                        && !worseForDrained(to, from)
-                        && !awaitsVerdict(drain, from, to)
-                        && (drain.overridesLiveEdge() || !bringsManyErrors(from, to))
-                        && !badDetour(from, to));
+                .ranked(to -> to.sorryPage()
+                        ? replacesOrigin(to, from)
+                        : !worseForDrained(to, from)
+                                && !awaitsVerdict(drain, from, to)
+                                && (drain.overridesLiveEdge() || !bringsManyErrors(from, to))
+                                && !badDetour(from, to));
         return destinations().faultlessFirst(groups);
+    }
+
+    /** Whether an origin stands in for all other targets, and these have been down for as long as the sorry page requires. */
+    private boolean replacesOrigin(Target page, Target from) {
+        Failovers failovers = new Failovers(situation, region, refused);
+        return from.spec().kind() == CdnKind.ORIGIN
+                && from.standsIn()
+                && situation
+                        .probed(region)
+                        .filter(other -> !other.cdn().equals(from.cdn()))
+                        .allMatch(other -> other.verdict().state().fails()
+                                && !other.hiddenByGate()
+                                && failovers.sorryPageDue(page, other.verdict()));
     }
 
     /** Whether users would go from a working target to one with many errors. The drain would keep them there when it is UNHEALTHY again. */

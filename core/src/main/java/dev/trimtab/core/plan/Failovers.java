@@ -278,7 +278,7 @@ record Failovers(Situation situation, RegionId region, Planner.Refused refused) 
     }
 
     /** Whether a target has failed for as long as this sorry page requires. */
-    private boolean sorryPageDue(Target page, Verdict failing) {
+    boolean sorryPageDue(Target page, Verdict failing) {
         return page.sorryPage()
                 && failsNearlyAlways(failing)
                 && situation.reached(failing.downSince().plus(page.spec().sorryAfter()));

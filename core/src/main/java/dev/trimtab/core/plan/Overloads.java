@@ -9,7 +9,12 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
-/** How many users leave targets that are above their limits. {@link Overflow} says where they may go, {@link Rebalancing} when. */
+/**
+ * How many users leave targets that are above their limits. {@link Overflow} says where they may go, {@link Rebalancing} when.
+ *
+ * <p>They move at once, even to a CDN that has just recovered. Steps would use up the changes of the hour, and stop halfway at the
+ * end of a window or an approval.
+ */
 record Overloads(Situation situation, CapacityLimits limits) {
     /** Targets above their limits give up as many users as they must, as far as others have room for them. */
     Plan relieve(Refused refused, Plan plan, Recovered recovered) {

@@ -1,5 +1,6 @@
 package dev.trimtab.core.plan;
 
+import dev.trimtab.core.health.Evidence;
 import dev.trimtab.core.health.Verdict;
 import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.name.Shares;
@@ -67,18 +68,40 @@ record PartialMoves(Situation situation, RegionId region, Planner.Refused refuse
                 .map(end -> "it is only slow, and the pause after a step of a return lasts" + PlanReasons.until(end));
     }
 
+    /** Why users do not go to a target that looks better. */
+    private Optional<String> doubt(Target from, Target to) {
+        Evidence there = to.verdict().evidence();
+        boolean moreErrors = to.in()
+                && there.halfHour().ratio()
+                        > from.verdict().evidence().halfHour().ratio() + there.cleanLimit();
+        return moreErrors && preferredToErrors(from)
+                ? Optional.of("it is only slow, and " + to + " has failed more probes in the last 30 min")
+                : SignalGate.holdsMove(from, to);
+    }
+
+    /** Whether a slow edge has taken users back while another one is reduced for errors. They must not go back and forth. */
+    private boolean preferredToErrors(Target slow) {
+        return slow.returns().slowEdge()
+                && slow.state() instanceof TargetState.Eased eased
+                && slow.heldBp() > eased.capBp()
+                && targets()
+                        .anyMatch(other -> other.state() instanceof TargetState.Eased
+                                && !other.ending()
+                                && !other.returns().slowEdge());
+    }
+
     private Optional<Departure> toBetterTarget(Target from) {
         Predicate<Target> better = to -> !(to.ending() && from.verdict().slowOnly())
                 && (TargetComparison.gains(from.verdict(), to.verdict())
                         || TargetComparison.likelyGain(from.verdict(), to.verdict()));
         Optional<String> waits = latencyWaits(from);
-        Predicate<Target> takes = better.and(
-                to -> waits.isEmpty() && SignalGate.holdsMove(from, to).isEmpty());
+        Predicate<Target> takes =
+                better.and(to -> waits.isEmpty() && doubt(from, to).isEmpty());
         return reduce(
                         from,
                         reducedBp(from),
                         takes,
-                        () -> heldBySignal(from, better).or(() -> waits))
+                        () -> firstDoubt(from, better).or(() -> waits))
                 .or(() -> toOtherStandby(from, takes));
     }
 
@@ -120,10 +143,10 @@ record PartialMoves(Situation situation, RegionId region, Planner.Refused refuse
                 : Optional.empty();
     }
 
-    private Optional<String> heldBySignal(Target from, Predicate<Target> better) {
+    private Optional<String> firstDoubt(Target from, Predicate<Target> better) {
         return targets()
                 .filter(to -> alternative(from, to) && better.test(to))
-                .flatMap(to -> SignalGate.holdsMove(from, to).stream())
+                .flatMap(to -> doubt(from, to).stream())
                 .findFirst();
     }
 

@@ -191,11 +191,22 @@ record Rebalancing(Situation situation, CapacityLimits limits, Goals goals, BiCo
             return Optional.empty();
         }
         return to.inAllRegions()
-                .flatMap(there -> there.unhealthy() && there.state() instanceof TargetState.Out out
-                        ? Stream.of(out.since().plus(Situation.MORE_AFTER))
-                        : Stream.empty())
+                .flatMap(there -> roomKeptUntil(there, to).stream())
                 .filter(end -> !situation.reached(end))
                 .max(Instant::compareTo);
+    }
+
+    /** After the outage, the room stays free until the hold-down can begin there. Otherwise users would come and leave again. */
+    private Optional<Instant> roomKeptUntil(Target there, Target here) {
+        if (!(there.state() instanceof TargetState.Out out)) {
+            return Optional.empty();
+        }
+        if (there.unhealthy()) {
+            return Optional.of(out.since().plus(Situation.MORE_AFTER));
+        }
+        boolean recovers = there.usable() && out.cleanSince().isEmpty() && !situation.anyStandsIn(here.region());
+        return Optional.of(there.verdict().sameUseSince().plus(ReturnConditions.WORSE_AFTER))
+                .filter(any -> recovers);
     }
 
     /** Notes the targets in use that their health or their signals keep from getting more users. */

@@ -165,7 +165,12 @@ public final class TargetMemory {
     /** Whether users leave it in parts, or it fails during its hold-down. That restarts the hold-down, but does not double it. */
     private static boolean sameFault(Target target) {
         return target.state() instanceof TargetState.Out out
-                && (target.heldBp() == 0 || out.cleanSince().isEmpty());
+                && (target.heldBp() == 0 || (out.cleanSince().isEmpty() && !downAgain(target, out)));
+    }
+
+    /** Whether it has worked since users left, and is completely down now. With intermittent errors, it may have worked by chance. */
+    private static boolean downAgain(Target target, TargetState.Out out) {
+        return out.failingSince().filter(out.since()::isBefore).isPresent() && target.servesNothing();
     }
 
     /** Users have left it, or would not be sent to it, because it fails. */

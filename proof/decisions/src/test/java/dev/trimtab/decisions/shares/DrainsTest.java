@@ -1,21 +1,16 @@
 package dev.trimtab.decisions.shares;
 
-import static dev.trimtab.decisions.shares.Runs.alarms;
-import static dev.trimtab.decisions.shares.Runs.lastShares;
-import static dev.trimtab.decisions.shares.Runs.lastSharesAt;
-import static dev.trimtab.decisions.shares.Runs.lastSharesIn;
 import static dev.trimtab.decisions.shares.Runs.allShares;
-import static dev.trimtab.decisions.shares.Runs.run;
+import static dev.trimtab.decisions.shares.Runs.lastShares;
+import static dev.trimtab.decisions.shares.Runs.lastSharesIn;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimtab.decisions.cases.CaseText;
 import dev.trimtab.decisions.rules.Judge;
 import java.util.Map;
-import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Where drained users go, and which drains are refused. */
@@ -359,5 +354,33 @@ class DrainsTest {
                 18m drain d a * until 50m
                 end 19m
                 """)).containsOnlyKeys("o");
+    }
+
+    @Test
+    void a_drain_empties_the_origin_onto_a_sorry_page_that_is_due() {
+        assertThat(allShares("""
+                edge a weight=100
+                origin o
+                static s
+                1m fail a 100% *
+                5m drain d o * until 8m
+                end 10m
+                """)).endsWith(Map.of("o", 10_000), Map.of("s", 10_000), Map.of("o", 10_000));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"origin p gate", "edge b capacity=20%"})
+    void a_drain_of_the_origin_uses_no_sorry_page_while_users_may_get_real_pages(String other) {
+        assertThat(allShares("""
+                edge a weight=100
+                origin o
+                static s
+                %s
+                1m fail a 100%% *
+                5m drain d o * until 20m
+                end 7m
+                """.formatted(other)))
+                .anyMatch(shares -> shares.containsKey("o"))
+                .noneMatch(shares -> shares.containsKey("s"));
     }
 }

@@ -1,11 +1,6 @@
 package dev.trimtab.decisions.shares;
 
-import static dev.trimtab.decisions.shares.Runs.alarms;
 import static dev.trimtab.decisions.shares.Runs.lastShares;
-import static dev.trimtab.decisions.shares.Runs.lastSharesAt;
-import static dev.trimtab.decisions.shares.Runs.lastSharesIn;
-import static dev.trimtab.decisions.shares.Runs.allShares;
-import static dev.trimtab.decisions.shares.Runs.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimtab.decisions.cases.CaseText;

@@ -1,17 +1,9 @@
 package dev.trimtab.decisions.shares;
 
-import static dev.trimtab.decisions.shares.Runs.alarms;
-import static dev.trimtab.decisions.shares.Runs.lastShares;
-import static dev.trimtab.decisions.shares.Runs.lastSharesAt;
-import static dev.trimtab.decisions.shares.Runs.lastSharesIn;
 import static dev.trimtab.decisions.shares.Runs.allShares;
 import static dev.trimtab.decisions.shares.Runs.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.trimtab.decisions.cases.CaseText;
-import dev.trimtab.decisions.rules.Judge;
-import dev.trimtab.decisions.run.Trace;
-import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -49,7 +41,8 @@ class NoGoodTargetTest {
                 8m fail a 0% *
                 8m fail a 100% * only=page3
                 end 12m
-                """)).endsWith(Map.of("s", 8_200, "o", 1_800), Map.of("a", 8_200, "o", 1_800));
+                """))
+                .endsWith(Map.of("s", 8_200, "o", 1_800), Map.of("a", 8_200, "o", 1_800));
     }
 
     @Test

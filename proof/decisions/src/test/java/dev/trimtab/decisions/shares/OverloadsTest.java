@@ -1,22 +1,14 @@
 package dev.trimtab.decisions.shares;
 
-import static dev.trimtab.decisions.shares.Runs.alarms;
 import static dev.trimtab.decisions.shares.Runs.lastShares;
-import static dev.trimtab.decisions.shares.Runs.lastSharesAt;
 import static dev.trimtab.decisions.shares.Runs.lastSharesIn;
-import static dev.trimtab.decisions.shares.Runs.allShares;
-import static dev.trimtab.decisions.shares.Runs.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimtab.decisions.cases.CaseText;
 import dev.trimtab.decisions.rules.Judge;
 import java.util.Map;
-import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** How users leave a target that is above its limit or near it. */
 @Tag("slow")
@@ -316,5 +308,23 @@ class OverloadsTest {
                 1m fail a 15% default
                 end 25m
                 """)).containsEntry("a", 5_000);
+    }
+
+    @Test
+    void a_short_outage_in_one_region_does_not_lend_its_room_to_another() {
+        assertThat(Judge.run(CaseText.read("""
+                region default 35%
+                region de 65%
+                edge a weight=100
+                edge b weight=50 capacity=30%
+                edge c weight=10
+                0s fail c 100% default
+                1m fail b 100% de
+                1m50s fail b 0% de
+                end 8m
+                """)).shares())
+                .filteredOn(answer -> answer.region().equals("default"))
+                .isNotEmpty()
+                .allSatisfy(answer -> assertThat(answer.bp()).containsEntry("b", 3_000));
     }
 }

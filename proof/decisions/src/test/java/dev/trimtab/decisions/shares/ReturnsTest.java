@@ -1,17 +1,12 @@
 package dev.trimtab.decisions.shares;
 
-import static dev.trimtab.decisions.shares.Runs.alarms;
 import static dev.trimtab.decisions.shares.Runs.lastShares;
-import static dev.trimtab.decisions.shares.Runs.lastSharesAt;
 import static dev.trimtab.decisions.shares.Runs.lastSharesIn;
-import static dev.trimtab.decisions.shares.Runs.allShares;
-import static dev.trimtab.decisions.shares.Runs.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimtab.decisions.cases.CaseText;
 import dev.trimtab.decisions.rules.Judge;
 import java.util.Map;
-import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -269,6 +264,35 @@ class ReturnsTest {
                 25m fail a 12% *
                 45m fail a 0% *
                 end 65m
+                """)).containsEntry("a", 100);
+    }
+
+    @Test
+    void a_relapse_doubles_the_hold_down_even_if_its_failover_had_to_wait() {
+        assertThat(lastShares("""
+                edge a weight=90
+                edge b weight=10
+                1m fail a 100% *
+                3m fail a 0% *
+                5m fail b 100% *
+                7m fail b 0% *
+                9m fail a 100% *
+                11m fail a 0% *
+                end 54m
+                """)).containsEntry("a", 100);
+    }
+
+    @Test
+    void intermittent_errors_that_users_leave_in_parts_are_no_relapse() {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50 capacity=60%
+                1m fail a 50% *
+                10m demand 80%
+                20m demand 50%
+                25m fail a 0% *
+                seed 1
+                end 52m
                 """)).containsEntry("a", 100);
     }
 }

@@ -1,22 +1,17 @@
 package dev.trimtab.decisions.shares;
 
-import static dev.trimtab.decisions.shares.Runs.alarms;
 import static dev.trimtab.decisions.shares.Runs.lastShares;
-import static dev.trimtab.decisions.shares.Runs.lastSharesAt;
 import static dev.trimtab.decisions.shares.Runs.lastSharesIn;
-import static dev.trimtab.decisions.shares.Runs.allShares;
 import static dev.trimtab.decisions.shares.Runs.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimtab.decisions.cases.CaseText;
 import dev.trimtab.decisions.rules.Judge;
 import java.util.Map;
-import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** When latency moves users, and when it keeps them away. */
 @Tag("slow")
@@ -342,5 +337,37 @@ class SlowCdnsTest {
                 3m slow b 1500% *
                 end 25m
                 """)).containsEntry("a", 1_000);
+    }
+
+    @Test
+    void users_who_left_errors_for_a_slow_cdn_do_not_move_on_to_other_errors() {
+        var trace = run("""
+                settings default scheduled=true
+                edge a weight=50
+                edge b weight=30
+                edge c weight=20
+                1m fail a 5% *
+                1m slow b 400% *
+                1m fail c 3% *
+                seed 2
+                end 40m
+                """);
+
+        assertThat(trace.shares()).extracting(answer -> answer.bp().get("b")).endsWith(1_500, 2_500);
+        assertThat(trace.why())
+                .anyMatch(reason -> reason.text().contains("c has failed more probes in the last 30 min"));
+    }
+
+    @Test
+    void errors_that_are_over_keep_no_users_on_a_slow_cdn() {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50
+                1m fail a 10% *
+                10m fail a 0% *
+                13m slow b 1000% *
+                seed 1
+                end 20m
+                """)).containsEntry("b", 2_500);
     }
 }
