@@ -143,7 +143,16 @@ final class SteeringReview {
                             + ", so its health stays UNKNOWN; add one whose kind runs on kind: "
                             + cdn.kind().name().toLowerCase(Locale.ROOT));
         }
-        if (cdn.standby() && target.weights().values().stream().anyMatch(weight -> weight > 0)) {
+        boolean hasWeight = target.weights().values().stream().anyMatch(weight -> weight > 0);
+        if (cdn.gated() && cdn.kind() == CdnKind.ORIGIN && hasWeight) {
+            problems.warning(
+                    at.path() + ".weight",
+                    at.line(),
+                    cdn.id()
+                            + " is behind a gate, so it may get this share only after a failover, and the gate then stays open;"
+                            + " set the weight to 0, or remove bypass.gate");
+        }
+        if (cdn.standby() && hasWeight) {
             problems.error(
                     at.path() + ".weight",
                     at.line(),

@@ -61,6 +61,18 @@ final class SpecReaderTest {
     }
 
     @Test
+    void a_weight_for_an_origin_behind_a_gate_is_a_warning() {
+        String gated = Example.small(
+                "beta, kind: edge", "beta, kind: origin, bypass: { gate: 'https://hooks.example.net/open' }");
+
+        assertThat(good(gated).warnings().toString()).contains("names[0].targets[1].weight: beta is behind a gate");
+        assertThat(good(Example.changed(gated, "weight: 30", "weight: 0"))
+                        .warnings()
+                        .toString())
+                .doesNotContain("behind a gate");
+    }
+
+    @Test
     void missing_vantages_are_one_error() {
         String small = Example.small();
         int from = small.indexOf("vantages:");
