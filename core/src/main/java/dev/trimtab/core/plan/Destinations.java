@@ -19,6 +19,7 @@ record Destinations(Situation situation, RegionId region, Planner.Refused refuse
         /** Only these share users by their weights. */
         IN_USE,
         STANDBY,
+        SLOW_STANDBY,
         STANDBY_WITH_ERRORS,
         /** A healthy edge that users have not returned to yet, although its hold-down is over. */
         RESTED,
@@ -77,10 +78,13 @@ record Destinations(Situation situation, RegionId region, Planner.Refused refuse
 
     /** A target with errors gets only those who fit on none of its equals, even if only one network or a signal shows them. */
     List<List<CdnId>> faultlessFirst(List<List<CdnId>> groups) {
-        return Allocation.withLastInEach(
+        List<List<CdnId>> byErrors = Allocation.withLastInEach(
                 groups,
                 cdn -> target(cdn).showsErrors()
                         || SignalGate.errors(target(cdn)).isPresent());
+        // With one answer, no partial move would take users off a slow one later.
+        return Allocation.withLastInEach(
+                byErrors, cdn -> situation.oneAnswer() && target(cdn).verdict().slowOnly());
     }
 
     /** Whatever its own rank is, a target comes after the edges that fail far less. A first plan keeps to the weights. */
@@ -140,7 +144,10 @@ record Destinations(Situation situation, RegionId region, Planner.Refused refuse
     }
 
     private static Rank rankOfStandby(Target edge) {
-        return edge.showsErrors() || reportsErrorsBeforeUse(edge) ? Rank.STANDBY_WITH_ERRORS : Rank.STANDBY;
+        if (edge.showsErrors() || reportsErrorsBeforeUse(edge)) {
+            return Rank.STANDBY_WITH_ERRORS;
+        }
+        return edge.verdict().slowOnly() ? Rank.SLOW_STANDBY : Rank.STANDBY;
     }
 
     private static Rank rankOfEdgeNotInUse(Target edge) {

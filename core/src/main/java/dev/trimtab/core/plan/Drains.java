@@ -34,14 +34,16 @@ record Drains(Situation situation, RegionId region, Planner.Refused refused) imp
         return destinations().faultlessFirst(groups);
     }
 
-    /** Whether an origin stands in for all other targets, and these have been down for as long as the sorry page requires. */
+    /** Whether all targets but drained origins have been down for as long as the sorry page requires. */
     private boolean replacesOrigin(Target page, Target from) {
         Failovers failovers = new Failovers(situation, region, refused);
+        List<Target> others = situation
+                .probed(region)
+                .filter(other -> other.edge() || !other.drained())
+                .toList();
         return from.spec().kind() == CdnKind.ORIGIN
-                && from.standsIn()
-                && situation
-                        .probed(region)
-                        .filter(other -> !other.cdn().equals(from.cdn()))
+                && !others.isEmpty()
+                && others.stream()
                         .allMatch(other -> other.verdict().state().fails()
                                 && !other.hiddenByGate()
                                 && failovers.sorryPageDue(page, other.verdict()));

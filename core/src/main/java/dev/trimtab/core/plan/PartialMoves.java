@@ -87,7 +87,8 @@ record PartialMoves(Situation situation, RegionId region, Planner.Refused refuse
                 && targets()
                         .anyMatch(other -> other.state() instanceof TargetState.Eased
                                 && !other.ending()
-                                && !other.returns().slowEdge());
+                                && !other.returns().slowEdge()
+                                && !other.returns().workedLately());
     }
 
     private Optional<Departure> toBetterTarget(Target from) {
@@ -231,9 +232,16 @@ record PartialMoves(Situation situation, RegionId region, Planner.Refused refuse
                 || (failsAboveItsShare && TargetComparison.likelyGain(from.verdict(), to.verdict()));
         int carried = targets()
                 .filter(to -> from.state() instanceof TargetState.Eased && carries.test(to) && alternative(from, to))
-                .mapToInt(Target::heldBp)
+                .mapToInt(this::carriedBp)
                 .sum();
         return Math.max(carried, from.configuredBp() - from.heldBp());
+    }
+
+    /** The share of a target without a step that it has only just taken. */
+    private int carriedBp(Target to) {
+        boolean justStepped =
+                to.state() instanceof TargetState.Returning last && situation.justStepped(last.steppedAt());
+        return Math.max(0, to.heldBp() - (justStepped ? situation.failback().stepMaxBp() : 0));
     }
 
     /**

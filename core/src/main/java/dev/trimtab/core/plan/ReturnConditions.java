@@ -80,7 +80,10 @@ final class ReturnConditions {
                                         .filter(any -> !asksFirst())
                                         .map(end -> Map.entry("for the next step", end)),
                                 awaitsProbesUntil().map(end -> Map.entry("for more probes", end)),
-                                othersBeginAt().map(end -> Map.entry("for other regions", end)),
+                                othersBeginAt(target.inAllRegions()
+                                                .filter(there -> !there.region().equals(target.region())))
+                                        .map(end -> Map.entry("for other regions", end)),
+                                othersBeginAt(preferredAnswers()).map(end -> Map.entry("for a preferred CDN", end)),
                                 reliefPauseEnds().map(end -> Map.entry("for a partial move", end)))
                         .flatMap(Optional::stream)
                         .max(Map.Entry.comparingByValue())
@@ -213,17 +216,24 @@ final class ReturnConditions {
     }
 
     /**
-     * When other regions begin their return, if that is soon. They begin in one write then. After a failure a region waits for one pause
+     * When other targets begin their return, if that is soon. They begin in one write then. After a failure a region waits for one pause
      * between steps at most, after a partial move for one hold-down: its users are well where they are.
      */
-    private Optional<Instant> othersBeginAt() {
+    private Optional<Instant> othersBeginAt(Stream<Target> others) {
         Duration most = target.state() instanceof TargetState.Eased ? failback.holdDown() : failback.stepEvery();
         Instant latest = target.state().returnsAt().map(over -> over.plus(most)).orElse(Instant.MIN);
-        return situation.regions().stream()
-                .filter(other -> !other.equals(target.region()))
-                .flatMap(other -> situation.target(other, target.cdn()).state().returnsAt().stream())
+        return others.flatMap(other -> other.state().returnsAt().stream())
                 .filter(at -> !situation.reached(at) && !at.isAfter(latest))
                 .max(Instant::compareTo);
+    }
+
+    /** Where a provider holds one answer, the CDNs whose return would move all users again. Users who get errors do not wait for them. */
+    private Stream<Target> preferredAnswers() {
+        return situation.oneAnswer() && !othersAreWorse()
+                ? situation
+                        .probed(target.region())
+                        .filter(other -> other.availableEdge() && Target.PREFERRED.compare(other, target) > 0)
+                : Stream.empty();
     }
 
     /** The next step away from a partly failing CDN. A return between these steps would move the same users again. */
@@ -403,7 +413,7 @@ final class ReturnConditions {
     }
 
     /** Whether a CDN that users left has been healthy for five minutes, or usable for as long and is only slow or has few errors now. */
-    private boolean workedLately() {
+    boolean workedLately() {
         Optional<Instant> clean =
                 target.state() instanceof TargetState.Away left ? left.cleanSince() : Optional.empty();
         boolean longClean = clean.filter(since -> situation.reached(since.plus(WORSE_AFTER)))

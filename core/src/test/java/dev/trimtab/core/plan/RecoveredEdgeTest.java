@@ -41,6 +41,22 @@ class RecoveredEdgeTest {
     }
 
     @Test
+    void a_step_that_was_just_taken_does_not_enlarge_a_partial_move() {
+        failsAndRecovers(Duration.ofMinutes(21));
+        bench.says(B, State.DEGRADED, 0.15);
+        bench.after(MOMENT);
+        assertThat(bench.share(A)).isEqualTo(1_100);
+        bench.says(B, State.HEALTHY, 0);
+        bench.after(STEP);
+        assertThat(bench.share(A)).isEqualTo(2_100);
+
+        bench.says(B, State.DEGRADED, 0.15);
+        bench.after(MOMENT);
+
+        assertThat(bench.share(A)).isEqualTo(2_100 + 2 * 1_100);
+    }
+
+    @Test
     void errors_after_an_outage_that_is_long_over_do_not_delay_a_failover() {
         hasErrorsAfterItsOutage(0.05);
         bench.says(B, State.UNHEALTHY, 1);

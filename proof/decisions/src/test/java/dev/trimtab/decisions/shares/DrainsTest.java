@@ -383,4 +383,18 @@ class DrainsTest {
                 .anyMatch(shares -> shares.containsKey("o"))
                 .noneMatch(shares -> shares.containsKey("s"));
     }
+
+    @Test
+    void the_drain_of_the_last_of_two_origins_uses_the_sorry_page() {
+        assertThat(lastShares("""
+                edge a weight=90
+                origin o weight=10
+                origin p
+                static s
+                1m fail a 100% *
+                5m drain d p * until 20m
+                6m drain e o * until 20m
+                end 7m
+                """)).containsOnlyKeys("s");
+    }
 }

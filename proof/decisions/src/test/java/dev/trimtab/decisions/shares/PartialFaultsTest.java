@@ -252,4 +252,17 @@ class PartialFaultsTest {
                 end 24m
                 """)).containsEntry("a", 3_500);
     }
+
+    @Test
+    void an_outage_of_the_destination_that_is_over_delays_no_partial_move() {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50
+                1m fail a 100% *
+                1m freeze f returns until 90m
+                10m fail a 0% *
+                10m fail b 10% *
+                end 28m
+                """)).containsEntry("a", 1_000);
+    }
 }

@@ -1,5 +1,6 @@
 package dev.trimtab.decisions.shares;
 
+import static dev.trimtab.decisions.shares.Runs.allShares;
 import static dev.trimtab.decisions.shares.Runs.lastShares;
 import static dev.trimtab.decisions.shares.Runs.lastSharesIn;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -294,5 +295,20 @@ class ReturnsTest {
                 seed 1
                 end 52m
                 """)).containsEntry("a", 100);
+    }
+
+    @Test
+    void with_one_answer_users_return_once_when_two_cdns_recover_together() {
+        assertThat(allShares("""
+                provider dns1 rfc2136
+                edge a weight=60
+                edge b weight=40
+                origin o
+                1m fail a 100% *
+                1m fail b 100% *
+                5m fail b 0% *
+                6m fail a 0% *
+                end 30m
+                """)).containsExactly(Map.of("a", 10_000), Map.of("o", 10_000), Map.of("a", 10_000));
     }
 }

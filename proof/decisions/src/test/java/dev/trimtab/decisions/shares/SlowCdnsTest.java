@@ -370,4 +370,32 @@ class SlowCdnsTest {
                 end 20m
                 """)).containsEntry("b", 2_500);
     }
+
+    @Test
+    void users_leave_a_slow_cdn_again_once_the_errors_of_the_others_are_over() {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=30
+                edge c weight=20
+                1m slow b 1500% *
+                15m fail a 15% *
+                15m fail c 8% *
+                24m fail c 0% *
+                24m fail a 0% *
+                end 46m
+                """)).containsEntry("b", 1_500);
+    }
+
+    @Test
+    void with_one_answer_a_failover_avoids_a_slow_cdn() {
+        assertThat(lastShares("""
+                provider dns1 rfc2136
+                edge a weight=50
+                edge b weight=30
+                edge c weight=20
+                1m slow b 1500% *
+                5m fail a 100% *
+                end 8m
+                """)).containsOnlyKeys("c");
+    }
 }

@@ -189,4 +189,16 @@ class StandbysTest {
                 end 42m
                 """)).containsOnlyKeys("a");
     }
+
+    @Test
+    void a_healthy_standby_comes_before_a_slow_one() {
+        assertThat(lastShares("""
+                edge a weight=100
+                edge b
+                edge c
+                1m slow b 500% *
+                5m fail a 100% *
+                end 8m
+                """)).containsOnlyKeys("c");
+    }
 }
