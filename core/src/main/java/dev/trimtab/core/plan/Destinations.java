@@ -19,6 +19,7 @@ record Destinations(Situation situation, RegionId region, Planner.Refused refuse
         /** Only these share users by their weights. */
         IN_USE,
         STANDBY,
+        /** Only while no HEALTHY standby has more errors: a slow answer is better than an error. */
         SLOW_STANDBY,
         STANDBY_WITH_ERRORS,
         /** A healthy edge that users have not returned to yet, although its hold-down is over. */
@@ -78,13 +79,10 @@ record Destinations(Situation situation, RegionId region, Planner.Refused refuse
 
     /** A target with errors gets only those who fit on none of its equals, even if only one network or a signal shows them. */
     List<List<CdnId>> faultlessFirst(List<List<CdnId>> groups) {
-        List<List<CdnId>> byErrors = Allocation.withLastInEach(
+        return Allocation.withLastInEach(
                 groups,
                 cdn -> target(cdn).showsErrors()
                         || SignalGate.errors(target(cdn)).isPresent());
-        // With one answer, no partial move would take users off a slow one later.
-        return Allocation.withLastInEach(
-                byErrors, cdn -> situation.oneAnswer() && target(cdn).verdict().slowOnly());
     }
 
     /** Whatever its own rank is, a target comes after the edges that fail far less. A first plan keeps to the weights. */
@@ -147,7 +145,13 @@ record Destinations(Situation situation, RegionId region, Planner.Refused refuse
         if (edge.showsErrors() || reportsErrorsBeforeUse(edge)) {
             return Rank.STANDBY_WITH_ERRORS;
         }
-        return edge.verdict().slowOnly() ? Rank.SLOW_STANDBY : Rank.STANDBY;
+        boolean slow = edge.verdict().slowOnly()
+                && edge.situation()
+                        .probed(edge.region())
+                        .noneMatch(other -> other.standby()
+                                && other.healthy()
+                                && TargetComparison.hasMoreErrors(other.verdict(), edge.verdict()));
+        return slow ? Rank.SLOW_STANDBY : Rank.STANDBY;
     }
 
     private static Rank rankOfEdgeNotInUse(Target edge) {

@@ -139,8 +139,21 @@ record GoalShares(Situation situation, Plan plan, boolean limited, boolean enoug
     private static boolean returnsLate(Target target) {
         return target.state() instanceof TargetState.Away
                 && !target.standsIn()
-                && !target.returns().over(target.state())
+                && (!target.returns().over(target.state()) || holdsUpAnother(target))
                 && target.situation().anyStandsIn(target.region());
+    }
+
+    /** Whether a signal or a network holds its return, while another edge could be the one answer now. */
+    private static boolean holdsUpAnother(Target target) {
+        Situation situation = target.situation();
+        return situation.oneAnswer()
+                && target.returns().doubt().isPresent()
+                && situation
+                        .probed(target.region())
+                        .anyMatch(other -> other.edge()
+                                && other.weight() > 0
+                                && other.returns().mayGrow()
+                                && situation.limits().of(other).isEmpty());
     }
 
     /** Whether its verdict is HEALTHY, but its recent errors keep the hold-down from beginning. */

@@ -80,10 +80,7 @@ final class ReturnConditions {
                                         .filter(any -> !asksFirst())
                                         .map(end -> Map.entry("for the next step", end)),
                                 awaitsProbesUntil().map(end -> Map.entry("for more probes", end)),
-                                othersBeginAt(target.inAllRegions()
-                                                .filter(there -> !there.region().equals(target.region())))
-                                        .map(end -> Map.entry("for other regions", end)),
-                                othersBeginAt(preferredAnswers()).map(end -> Map.entry("for a preferred CDN", end)),
+                                othersBeginAt().map(end -> Map.entry("for other regions", end)),
                                 reliefPauseEnds().map(end -> Map.entry("for a partial move", end)))
                         .flatMap(Optional::stream)
                         .max(Map.Entry.comparingByValue())
@@ -170,7 +167,7 @@ final class ReturnConditions {
     }
 
     /** Why users do not return although the verdict would allow it. */
-    private Optional<String> doubt() {
+    Optional<String> doubt() {
         return stillDownIn()
                 .map(network -> "it is down in network " + network + " (until "
                         + networkWaitEnds().truncatedTo(ChronoUnit.SECONDS) + " at the latest)")
@@ -216,24 +213,17 @@ final class ReturnConditions {
     }
 
     /**
-     * When other targets begin their return, if that is soon. They begin in one write then. After a failure a region waits for one pause
+     * When other regions begin their return, if that is soon. They begin in one write then. After a failure a region waits for one pause
      * between steps at most, after a partial move for one hold-down: its users are well where they are.
      */
-    private Optional<Instant> othersBeginAt(Stream<Target> others) {
+    private Optional<Instant> othersBeginAt() {
         Duration most = target.state() instanceof TargetState.Eased ? failback.holdDown() : failback.stepEvery();
         Instant latest = target.state().returnsAt().map(over -> over.plus(most)).orElse(Instant.MIN);
-        return others.flatMap(other -> other.state().returnsAt().stream())
+        return situation.regions().stream()
+                .filter(other -> !other.equals(target.region()))
+                .flatMap(other -> situation.target(other, target.cdn()).state().returnsAt().stream())
                 .filter(at -> !situation.reached(at) && !at.isAfter(latest))
                 .max(Instant::compareTo);
-    }
-
-    /** Where a provider holds one answer, the CDNs whose return would move all users again. Users who get errors do not wait for them. */
-    private Stream<Target> preferredAnswers() {
-        return situation.oneAnswer() && !othersAreWorse()
-                ? situation
-                        .probed(target.region())
-                        .filter(other -> other.availableEdge() && Target.PREFERRED.compare(other, target) > 0)
-                : Stream.empty();
     }
 
     /** The next step away from a partly failing CDN. A return between these steps would move the same users again. */

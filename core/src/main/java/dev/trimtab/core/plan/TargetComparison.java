@@ -8,7 +8,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.function.ToDoubleFunction;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -299,7 +299,7 @@ public final class TargetComparison {
         boolean over = left.fresh().probes() > 0
                 && (left.fresh().ratio() < GAIN_MIN
                         || left.fresh().tailBelow(left.trimmed().ratio()) < OVER);
-        if (!over && lastingGain(left, taken) >= GAIN_MIN) {
+        if (!over && lowerBound(left.trimmed(), taken.halfHour(), GAIN_80) >= GAIN_MIN) {
             return true;
         }
         return lowerBound(left.fresh(), taken.fresh(), GAIN_999) >= GAIN_MIN
@@ -335,19 +335,15 @@ public final class TargetComparison {
     }
 
     /**
-     * Whether so many requests fail that more than half of the users should leave.
+     * Whether so many requests fail that more than half of the users should leave. A fault of {@code to} that is over does not count.
      * A new fault shows in the newest probes first: the half hour also contains those before it.
      */
     static boolean large(Verdict from, Verdict to) {
-        return lastingGain(from.evidence(), to.evidence()) >= LARGE || newlyLarge(from.evidence(), to.evidence());
-    }
-
-    /** By how much the failure ratio probably falls, over half an hour. A fault of the destination that is over does not count. */
-    private static double lastingGain(Evidence left, Evidence taken) {
-        ToDoubleFunction<ProbeCounts> gain = probes -> lowerBound(left.trimmed(), probes, GAIN_80);
-        return Math.max(
-                gain.applyAsDouble(taken.halfHour()),
-                Math.min(gain.applyAsDouble(taken.trimmed()), gain.applyAsDouble(taken.window())));
+        Evidence taken = to.evidence();
+        Predicate<ProbeCounts> farBetter = probes -> lowerBound(from.evidence().trimmed(), probes, GAIN_80) >= LARGE;
+        return farBetter.test(taken.halfHour())
+                || (farBetter.test(taken.trimmed()) && farBetter.test(taken.window()))
+                || newlyLarge(from.evidence(), taken);
     }
 
     /** Whether a working target has so many errors that nearly all of its users would leave for the other one. */

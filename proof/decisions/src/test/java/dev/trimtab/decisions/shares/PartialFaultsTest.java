@@ -254,15 +254,19 @@ class PartialFaultsTest {
     }
 
     @Test
-    void an_outage_of_the_destination_that_is_over_delays_no_partial_move() {
+    void a_few_errors_send_no_users_to_a_cdn_between_its_outages() {
         assertThat(lastShares("""
-                edge a weight=50
-                edge b weight=50
+                edge a weight=100
+                edge b
+                edge c
                 1m fail a 100% *
-                1m freeze f returns until 90m
-                10m fail a 0% *
-                10m fail b 10% *
-                end 28m
-                """)).containsEntry("a", 1_000);
+                2m fail b 8% *
+                3m fail c 100% *
+                6m fail c 0% *
+                18m fail c 100% *
+                21m fail c 0% *
+                seed 3
+                end 32m
+                """)).containsOnlyKeys("b");
     }
 }

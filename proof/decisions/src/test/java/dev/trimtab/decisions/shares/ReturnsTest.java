@@ -1,6 +1,5 @@
 package dev.trimtab.decisions.shares;
 
-import static dev.trimtab.decisions.shares.Runs.allShares;
 import static dev.trimtab.decisions.shares.Runs.lastShares;
 import static dev.trimtab.decisions.shares.Runs.lastSharesIn;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -298,17 +297,18 @@ class ReturnsTest {
     }
 
     @Test
-    void with_one_answer_users_return_once_when_two_cdns_recover_together() {
-        assertThat(allShares("""
+    void with_one_answer_a_held_return_keeps_no_users_on_the_origin_beside_another_cdn() {
+        assertThat(lastShares("""
                 provider dns1 rfc2136
                 edge a weight=60
                 edge b weight=40
                 origin o
                 1m fail a 100% *
                 1m fail b 100% *
-                5m fail b 0% *
-                6m fail a 0% *
+                2m fail a 0% *
+                3m fail b 0% *
+                8m signal a 20%
                 end 30m
-                """)).containsExactly(Map.of("a", 10_000), Map.of("o", 10_000), Map.of("a", 10_000));
+                """)).containsOnlyKeys("b");
     }
 }

@@ -385,17 +385,4 @@ class SlowCdnsTest {
                 end 46m
                 """)).containsEntry("b", 1_500);
     }
-
-    @Test
-    void with_one_answer_a_failover_avoids_a_slow_cdn() {
-        assertThat(lastShares("""
-                provider dns1 rfc2136
-                edge a weight=50
-                edge b weight=30
-                edge c weight=20
-                1m slow b 1500% *
-                5m fail a 100% *
-                end 8m
-                """)).containsOnlyKeys("c");
-    }
 }

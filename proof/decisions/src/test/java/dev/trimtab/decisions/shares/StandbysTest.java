@@ -201,4 +201,17 @@ class StandbysTest {
                 end 8m
                 """)).containsOnlyKeys("c");
     }
+
+    @Test
+    void a_slow_standby_keeps_its_place_before_one_with_errors_in_a_network() {
+        assertThat(lastShares("""
+                edge a weight=100
+                edge b
+                edge c
+                1m slow b 400% *
+                1m fail c 30% * only=network
+                10m fail a 100% *
+                end 12m
+                """)).containsOnlyKeys("b");
+    }
 }
