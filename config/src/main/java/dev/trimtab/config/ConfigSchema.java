@@ -228,7 +228,7 @@ final class ConfigSchema {
                     "sorryAfter",
                     TextFormats.DURATION,
                     AmountParser.shown(CdnSpec.SORRY_AFTER),
-                    "for kind static: how long all other targets must have failed before users get this page. They leave a"
+                    "for kind static: how long all other targets must have failed before users get this page. Failovers leave a"
                             + " target for it only while nine of ten requests fail there"),
             optional(
                     "endsOn",
