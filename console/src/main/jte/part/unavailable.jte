@@ -2,4 +2,4 @@
 @import dev.trimtab.console.page.Visit
 @param Visit v
 @param Refusal refusal
-<p class="note warn">This cannot be read now: ${v.say(refusal.sentence())}</p>
+<p class="note warn" data-connection-lost="${refusal.status() == 502 ? "yes" : null}">This cannot be read now: ${v.say(refusal.sentence())}</p>

@@ -110,6 +110,9 @@ async function refresh() {
       trouble = { text: 'Your session has ended.', signedOut: true };
     } else if (!response.ok || !fresh.getElementById('page')) {
       trouble = { text: fresh.getElementById('refusal')?.textContent ?? `The controller answers with status ${response.status}.` };
+    } else if (fresh.querySelector('[data-connection-lost]')) {
+      // A controller that is stopping may still send a page, but without its data.
+      trouble = { text: 'The API does not answer. This page keeps trying.' };
     } else if (updated(fresh) && !typing()) {
       location.reload();
     } else if (!paused) {

@@ -61,6 +61,7 @@ class ConsoleOutageIT {
             fleet.watch();
 
             singleSignOn();
+            pageWithoutData();
             update();
 
             keycloak.kill();
@@ -109,6 +110,14 @@ class ConsoleOutageIT {
         browser.press(Keys.ENTER);
         browser.sees("Signed in as sso:operator (operator)", "v0 reports");
         assertThat(browser.url()).isEqualTo(console + "vantages");
+    }
+
+    /** A controller sends such a page only for a moment while it stops, so the test supplies it. */
+    private void pageWithoutData() {
+        browser.script(
+                "window.fetch = async () => new Response('<main id=page><p data-connection-lost>empty</main>'); return true");
+        browser.sees("Old data, from", "The API does not answer", "v0 reports");
+        browser.open(console + "vantages");
     }
 
     /** One tab shows a live page, and another one waits for a confirmation. The next version has another style sheet. */
