@@ -19,7 +19,7 @@ public final class FreePort {
     private static final int FIRST = 11_000;
 
     private static final int BLOCKS = 180;
-    private static final int BLOCK_SIZE = 50;
+    static final int BLOCK_SIZE = 50;
     private static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();
 
     /** Referenced so that the garbage collector does not close them. */

@@ -1,8 +1,12 @@
 package dev.trimtab.contract;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.BufferedReader;
+import java.net.BindException;
+import java.net.DatagramSocket;
+import java.net.InetAddress;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
@@ -32,6 +36,14 @@ final class FreePortTest {
                     .doesNotContainAnyElementsOf(own);
         }
         assertThat(other.waitFor()).isZero();
+    }
+
+    @Test
+    void the_block_of_a_port_cannot_be_taken_again() {
+        int first = FreePort.any() / FreePort.BLOCK_SIZE * FreePort.BLOCK_SIZE;
+
+        assertThatThrownBy(() -> new DatagramSocket(first, InetAddress.getLoopbackAddress()).close())
+                .isInstanceOf(BindException.class);
     }
 
     /** The other process. */
