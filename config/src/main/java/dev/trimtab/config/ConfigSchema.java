@@ -228,8 +228,8 @@ final class ConfigSchema {
                     "sorryAfter",
                     TextFormats.DURATION,
                     AmountParser.shown(CdnSpec.SORRY_AFTER),
-                    "for kind static: how long all other targets must have failed before users get this page. Failovers leave a"
-                            + " target for it only while nine of ten requests fail there"),
+                    "for kind static: how long all other targets must have failed before users get this page. Users fail over"
+                            + " to it only while nine of ten requests fail for them"),
             optional(
                     "endsOn",
                     TextFormats.DATE,
