@@ -1,6 +1,5 @@
 package dev.trimtab.core.plan;
 
-import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.plan.Planner.Proposal;
 import java.util.List;
@@ -27,18 +26,17 @@ record CacheWarming(Situation situation, CapacityLimits limits, Plan base, List<
             RegionId region = users.region();
             Target from = users.source(situation);
             boolean dead = why == Why.FAILOVER && from.unhealthyEdge();
-            for (CdnId cold : users.to().stream().flatMap(List::stream).toList()) {
-                Target to = situation.target(region, cold);
+            for (Target to : users.destinations(situation).toList()) {
                 if (to.cacheUnused() && needed.test(to) && plan.in(region).equals(base.in(region))) {
                     Allocation more = new Allocation(situation, limits, plan)
                             .with(dead ? CapacityLimits.Use.DIRECT : CapacityLimits.Use.HEADROOM);
                     Allocation.Users few = new Allocation.Users(
-                            region, users.from(), CapacityLimits.TRICKLE_BP, List.of(List.of(cold)));
+                            region, users.from(), CapacityLimits.TRICKLE_BP, List.of(List.of(to.cdn())));
                     if (users.bp() >= few.bp() && more.move(List.of(few)).isEmpty()) {
                         plan = more.plan();
                         notes.accept(
                                 region,
-                                "the origin is at its limit: the other users follow when the cache of " + cold
+                                "the origin is at its limit: the other users follow when the cache of " + to
                                         + " is warm");
                     }
                 }

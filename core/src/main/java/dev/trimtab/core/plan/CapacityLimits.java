@@ -445,6 +445,19 @@ public final class CapacityLimits {
         return load > most + ROUNDING_BP ? (load - most) / load : 0;
     }
 
+    /** The sum for several limits. */
+    double excess(List<Limit> exceeded, Plan plan) {
+        return exceeded.stream().mapToDouble(limit -> excess(limit, plan)).sum();
+    }
+
+    /** Whether a target can serve all users of its region, and keep its reserve. */
+    boolean roomForAll(Target to) {
+        Plan now = situation.published();
+        return fit(now, now.with(to.region(), Shares.inProportion(Map.of(to.cdn(), 1L))), Use.LASTING)
+                        .part()
+                == 1;
+    }
+
     /** The load that targets get above their limits, without cache misses. */
     double overloadBp(Map<RegionId, SortedMap<CdnId, Integer>> shares) {
         return limits.stream()

@@ -153,7 +153,7 @@ record GoalShares(Situation situation, Plan plan, boolean limited, boolean enoug
                         .anyMatch(other -> other.edge()
                                 && other.weight() > 0
                                 && other.returns().mayGrow()
-                                && situation.limits().of(other).isEmpty());
+                                && situation.limits().roomForAll(other));
     }
 
     /** Whether its verdict is HEALTHY, but its recent errors keep the hold-down from beginning. */

@@ -29,17 +29,17 @@ record Overloads(Situation situation, CapacityLimits limits) {
         // Where one region has no room, the others give up more. The least percentage that does it: by tens, then
         // exactly.
         for (int percent = situation.oneAnswer() ? 100 : 0;
-                percent <= 100 && excess(exceeded, best) > 0;
+                percent <= 100 && limits.excess(exceeded, best) > 0;
                 percent += 10) {
             Plan next = shedding(full, plan, recovered, percent);
-            if (excess(exceeded, next) < excess(exceeded, best)) {
+            if (limits.excess(exceeded, next) < limits.excess(exceeded, best)) {
                 best = next;
                 bestPercent = percent;
             }
         }
         for (int percent = bestPercent - 9; percent > 0 && percent < bestPercent && !situation.oneAnswer(); percent++) {
             Plan next = shedding(full, plan, recovered, percent);
-            if (excess(exceeded, next) <= excess(exceeded, best)) {
+            if (limits.excess(exceeded, next) <= limits.excess(exceeded, best)) {
                 return next;
             }
         }
@@ -70,12 +70,14 @@ record Overloads(Situation situation, CapacityLimits limits) {
                 Target from = situation.target(region, limit.cdn());
                 Predicate<Target> worse = other -> (limit.allows(plan) && onlyForOverload(other))
                         || errorsOutweighOverload(limits.excess(limit, plan), from, other);
-                List<List<CdnId>> to = Allocation.without(
-                        Overflow.insteadOf(from, full, recovered), cdn -> worse.test(situation.target(region, cdn)));
-                int users = (int) Math.ceil(plan.in(region).of(limit.cdn()) * part);
+                Allocation.Users users = new Allocation.Users(
+                        region,
+                        Optional.of(from.cdn()),
+                        (int) Math.ceil(from.shareIn(plan) * part),
+                        returningLast(region, Overflow.insteadOf(from, full, recovered)));
                 leaving.merge(
-                        new TargetStates.Key(region, limit.cdn()),
-                        new Allocation.Users(region, Optional.of(limit.cdn()), users, returningLast(region, to)),
+                        from.key(),
+                        users.onlyTo(situation, worse.negate()),
                         (one, other) -> one.bp() > other.bp() ? one : other);
             }
         }
@@ -106,12 +108,5 @@ record Overloads(Situation situation, CapacityLimits limits) {
         return situation.oneAnswer()
                 && SignalGate.errors(to).isPresent()
                 && SignalGate.errorRatio(to) > excess + SignalGate.errorRatio(from);
-    }
-
-    /** The sum of {@link CapacityLimits#excess}. */
-    double excess(List<CapacityLimits.Limit> exceeded, Plan plan) {
-        return exceeded.stream()
-                .mapToDouble(limit -> limits.excess(limit, plan))
-                .sum();
     }
 }

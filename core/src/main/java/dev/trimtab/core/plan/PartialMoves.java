@@ -237,7 +237,7 @@ record PartialMoves(Situation situation, RegionId region, Planner.Refused refuse
         return Math.max(carried, from.configuredBp() - from.heldBp());
     }
 
-    /** The share that a target has served for a whole pause. A more recent step counts as a full one. */
+    /** The share that a target has proven it can serve: without the last step of its return, until the pause after it ends. */
     private int carriedBp(Target to) {
         boolean justStepped =
                 to.state() instanceof TargetState.Returning last && situation.justStepped(last.steppedAt());

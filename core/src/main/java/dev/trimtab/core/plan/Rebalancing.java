@@ -81,7 +81,7 @@ record Rebalancing(Situation situation, CapacityLimits limits, Goals goals, BiCo
         List<CapacityLimits.Limit> fullEdges =
                 exceeded.stream().filter(limit -> !limit.origin()).toList();
         Predicate<Plan> worthAWrite =
-                plan -> overloads().excess(fullEdges, same) - overloads().excess(fullEdges, plan) >= OVERLOAD_MIN
+                plan -> limits.excess(fullEdges, same) - limits.excess(fullEdges, plan) >= OVERLOAD_MIN
                         || same.shares().keySet().stream()
                                 .anyMatch(region -> !small(region, same.in(region), plan.in(region), limited));
         Plan allowed = overloads().relieve(refused, weighted, Recovered.ALLOWED);

@@ -1,10 +1,9 @@
 package dev.trimtab.decisions.shares;
 
 import static dev.trimtab.decisions.shares.Runs.lastShares;
+import static dev.trimtab.decisions.shares.Runs.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.trimtab.decisions.cases.CaseText;
-import dev.trimtab.decisions.rules.Judge;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -31,7 +30,7 @@ class ApprovalsTest {
 
     @Test
     void a_return_is_offered_when_an_approved_one_needs_its_room() {
-        assertThat(Judge.run(CaseText.read("""
+        assertThat(run("""
                 settings default failback=manual
                 region default 80%
                 region de 15%
@@ -43,9 +42,7 @@ class ApprovalsTest {
                 20m fail a 0% us
                 27m approve
                 end 42m
-                """)).why())
-                .last()
-                .matches(why -> why.text().startsWith("AWAIT_APPROVAL RETURN"));
+                """).why()).last().matches(why -> why.text().startsWith("AWAIT_APPROVAL RETURN"));
     }
 
     @Test

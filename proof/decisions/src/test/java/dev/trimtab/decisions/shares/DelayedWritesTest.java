@@ -2,10 +2,9 @@ package dev.trimtab.decisions.shares;
 
 import static dev.trimtab.decisions.shares.Runs.lastShares;
 import static dev.trimtab.decisions.shares.Runs.lastSharesAt;
+import static dev.trimtab.decisions.shares.Runs.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.trimtab.decisions.cases.CaseText;
-import dev.trimtab.decisions.rules.Judge;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -220,7 +219,7 @@ class DelayedWritesTest {
 
     @Test
     void a_failover_that_waits_for_the_provider_makes_room_when_demand_rises_meanwhile() {
-        assertThat(Judge.run(CaseText.read("""
+        assertThat(run("""
                 region default 75%
                 region fr 25%
                 edge a weight=30 capacity=30%
@@ -231,7 +230,7 @@ class DelayedWritesTest {
                 5m15s demand 100%
                 5m25s api dns1 works
                 end 6m30s
-                """)).shares())
+                """).shares())
                 .filteredOn(answer -> answer.region().equals("default"))
                 .last()
                 .satisfies(answer -> assertThat(answer.bp()).containsEntry("a", 600));
@@ -261,7 +260,7 @@ class DelayedWritesTest {
                 "silent default-0,default-1 | pin p * b=100% until 1h"
             })
     void a_command_brings_a_stopped_failover_to_the_provider_that_lacks_it(String stop, String command) {
-        var answers = Judge.run(CaseText.read("""
+        var answers = run("""
                 region default 100%%
                 edge a weight=50
                 edge b weight=50
@@ -273,7 +272,7 @@ class DelayedWritesTest {
                 4m api dns1 works
                 7m %s
                 end 8m
-                """.formatted(stop, command))).shares();
+                """.formatted(stop, command)).shares();
 
         assertThat(answers.getLast().provider()).isEqualTo("dns1");
         assertThat(answers.getLast().t()).isGreaterThanOrEqualTo(7 * 60);
@@ -282,7 +281,7 @@ class DelayedWritesTest {
 
     @Test
     void a_drain_in_one_region_does_not_bring_the_frozen_failover_of_another() {
-        var answers = Judge.run(CaseText.read("""
+        var answers = run("""
                 region default 50%
                 region de 50%
                 edge a weight=50
@@ -295,14 +294,14 @@ class DelayedWritesTest {
                 4m api dns1 works
                 7m drain d a de until 1h
                 end 8m
-                """)).shares();
+                """).shares();
 
         assertThat(answers.getLast().provider()).isEqualTo("dns2");
     }
 
     @Test
     void a_drain_does_not_bring_a_frozen_failover_to_a_cdn_that_has_died_since() {
-        var answers = Judge.run(CaseText.read("""
+        var answers = run("""
                 region default 100%
                 edge a weight=50
                 edge b weight=50
@@ -316,7 +315,7 @@ class DelayedWritesTest {
                 5m fail b 100% *
                 7m api dns1 works
                 end 10m
-                """)).shares();
+                """).shares();
 
         assertThat(answers.getLast().provider()).isEqualTo("dns2");
     }

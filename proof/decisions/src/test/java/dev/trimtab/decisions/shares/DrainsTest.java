@@ -3,10 +3,9 @@ package dev.trimtab.decisions.shares;
 import static dev.trimtab.decisions.shares.Runs.allShares;
 import static dev.trimtab.decisions.shares.Runs.lastShares;
 import static dev.trimtab.decisions.shares.Runs.lastSharesIn;
+import static dev.trimtab.decisions.shares.Runs.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.trimtab.decisions.cases.CaseText;
-import dev.trimtab.decisions.rules.Judge;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -18,7 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class DrainsTest {
     @Test
     void a_drain_does_not_push_users_through_a_reserve_into_a_hold_down() {
-        assertThat(Judge.run(CaseText.read("""
+        assertThat(run("""
                 region default 40%
                 region de 60%
                 edge a weight=50
@@ -28,14 +27,14 @@ class DrainsTest {
                 11m fail a 0% default
                 18m drain d2 a de until 2h
                 end 30m
-                """)).why())
+                """).why())
                 .filteredOn(why -> why.t() >= 1080 && why.text().startsWith("WRITE"))
                 .hasSize(1);
     }
 
     @Test
     void a_drain_in_a_silent_region_avoids_a_cdn_that_is_dead_in_the_others() {
-        assertThat(Judge.run(CaseText.read("""
+        assertThat(run("""
                 region default 50%
                 region de 50%
                 edge a weight=100
@@ -45,7 +44,7 @@ class DrainsTest {
                 2m fail b 100% *
                 3m drain d a * until 10m
                 end 4m
-                """)).shares())
+                """).shares())
                 .filteredOn(answer -> answer.t() > 0)
                 .hasSize(2)
                 .allSatisfy(answer -> assertThat(answer.bp()).containsOnlyKeys("c"));
@@ -290,7 +289,7 @@ class DrainsTest {
 
     @Test
     void the_drain_of_an_edge_with_many_errors_stays_in_force() {
-        assertThat(Judge.run(CaseText.read("""
+        assertThat(run("""
                 settings fast
                 region default 100%
                 edge a weight=50
@@ -301,9 +300,7 @@ class DrainsTest {
                 3m drain d a * until 20m
                 4m fail a 45% *
                 end 9m
-                """)).why())
-                .isNotEmpty()
-                .noneMatch(why -> why.text().contains("would have 0 usable edges"));
+                """).why()).isNotEmpty().noneMatch(why -> why.text().contains("would have 0 usable edges"));
     }
 
     @Test

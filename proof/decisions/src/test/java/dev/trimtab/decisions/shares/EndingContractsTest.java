@@ -1,10 +1,9 @@
 package dev.trimtab.decisions.shares;
 
 import static dev.trimtab.decisions.shares.Runs.lastShares;
+import static dev.trimtab.decisions.shares.Runs.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.trimtab.decisions.cases.CaseText;
-import dev.trimtab.decisions.rules.Judge;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -252,7 +251,7 @@ class EndingContractsTest {
 
     @Test
     void users_of_a_dead_ending_cdn_leave_the_origin_when_another_region_frees_room() {
-        assertThat(Judge.run(CaseText.read("""
+        assertThat(run("""
                 settings default
                 region default 60%
                 region de 40%
@@ -263,7 +262,7 @@ class EndingContractsTest {
                 2m fail b 100% de
                 5m fail a 100% default
                 end 8m
-                """)).shares())
+                """).shares())
                 .filteredOn(answer -> answer.region().equals("de"))
                 .last()
                 .satisfies(answer -> assertThat(answer.bp()).containsOnlyKeys("a"));

@@ -1,10 +1,9 @@
 package dev.trimtab.decisions.shares;
 
 import static dev.trimtab.decisions.shares.Runs.lastShares;
+import static dev.trimtab.decisions.shares.Runs.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.trimtab.decisions.cases.CaseText;
-import dev.trimtab.decisions.rules.Judge;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
@@ -176,7 +175,7 @@ class FailoversTest {
     @ParameterizedTest
     @CsvSource({"80, 15, 50, 10000", "95, 8, 50, 10000", "80, 15, 30, 10000", "80, 15, 70, 7142"})
     void a_full_origin_does_not_stop_an_exchange_of_users_between_regions(int hits, int origin, int users, int share) {
-        var answers = Judge.run(CaseText.read("""
+        var answers = run("""
                 region default %d%%
                 region de %d%%
                 edge a weight=50 warm=%d%% cold=40%%
@@ -184,8 +183,7 @@ class FailoversTest {
                 origin o capacity=%d%%
                 1m fail a 100%% de
                 end 2m
-                """.formatted(100 - users, users, hits, origin)))
-                .shares();
+                """.formatted(100 - users, users, hits, origin)).shares();
 
         assertThat(answers)
                 .filteredOn(answer -> answer.region().equals("de"))

@@ -1,10 +1,9 @@
 package dev.trimtab.decisions.shares;
 
 import static dev.trimtab.decisions.shares.Runs.lastShares;
+import static dev.trimtab.decisions.shares.Runs.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.trimtab.decisions.cases.CaseText;
-import dev.trimtab.decisions.rules.Judge;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -67,7 +66,7 @@ class GatedOriginsTest {
     @ParameterizedTest
     @ValueSource(strings = {"", "1m freeze f everything until 30m"})
     void a_gate_stays_closed_for_a_drain_that_a_custom_rule_keeps_off_the_origin(String freeze) {
-        assertThat(Judge.run(CaseText.read("""
+        assertThat(run("""
                 region default 100%%
                 edge a weight=50
                 edge b weight=50 capacity=60%%
@@ -75,32 +74,32 @@ class GatedOriginsTest {
                 %s
                 2m drain d a * until 30m
                 end 4m
-                """.formatted(freeze))).gates()).isEmpty();
+                """.formatted(freeze)).gates()).isEmpty();
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"fail a 100% *", "drain d a * until 1h"})
     void a_gate_opens_once_during_a_move_in_parts(String event) {
-        assertThat(Judge.run(CaseText.read("""
+        assertThat(run("""
                 region default 100%%
                 edge a weight=100 warm=95%% cold=20%%
                 edge b capacity=75%% warm=95%% cold=10%%
                 origin o gate capacity=40%%
                 1m %s
                 end 8m
-                """.formatted(event))).gates()).hasSize(1);
+                """.formatted(event)).gates()).hasSize(1);
     }
 
     @Test
     void a_gate_opens_while_the_provider_refuses_writes() {
-        assertThat(Judge.run(CaseText.read("""
+        assertThat(run("""
                 region default 100%
                 edge a weight=100
                 origin o gate
                 10s api dns1 fails
                 6m fail a 100% *
                 end 7m
-                """)).gates()).hasSize(1);
+                """).gates()).hasSize(1);
     }
 
     @Test
@@ -133,7 +132,7 @@ class GatedOriginsTest {
 
     @Test
     void a_gate_does_not_follow_each_reading_of_the_demand() {
-        assertThat(Judge.run(CaseText.read("""
+        assertThat(run("""
                 region default 100%
                 edge a weight=50 capacity=60%
                 edge b weight=50 capacity=60%
@@ -143,6 +142,6 @@ class GatedOriginsTest {
                 2m demand 130%
                 2m30s demand 90%
                 end 4m
-                """)).gates()).hasSize(1);
+                """).gates()).hasSize(1);
     }
 }

@@ -2,10 +2,9 @@ package dev.trimtab.decisions.shares;
 
 import static dev.trimtab.decisions.shares.Runs.lastShares;
 import static dev.trimtab.decisions.shares.Runs.lastSharesIn;
+import static dev.trimtab.decisions.shares.Runs.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.trimtab.decisions.cases.CaseText;
-import dev.trimtab.decisions.rules.Judge;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -15,7 +14,7 @@ import org.junit.jupiter.api.Test;
 class OverloadsTest {
     @Test
     void regions_do_not_trade_the_room_of_a_full_cdn_write_after_write() {
-        var answers = Judge.run(CaseText.read("""
+        var answers = run("""
                 settings fast
                 region default 45%
                 region fr 30%
@@ -27,7 +26,7 @@ class OverloadsTest {
                 0s fail a 100% default
                 seed 1
                 end 10m
-                """)).shares();
+                """).shares();
 
         assertThat(answers.getLast().t()).isBetween(1L, 300L);
     }
@@ -312,7 +311,7 @@ class OverloadsTest {
 
     @Test
     void a_short_outage_in_one_region_does_not_lend_its_room_to_another() {
-        assertThat(Judge.run(CaseText.read("""
+        assertThat(run("""
                 region default 35%
                 region de 65%
                 edge a weight=100
@@ -322,7 +321,7 @@ class OverloadsTest {
                 1m fail b 100% de
                 1m50s fail b 0% de
                 end 8m
-                """)).shares())
+                """).shares())
                 .filteredOn(answer -> answer.region().equals("default"))
                 .isNotEmpty()
                 .allSatisfy(answer -> assertThat(answer.bp()).containsEntry("b", 3_000));

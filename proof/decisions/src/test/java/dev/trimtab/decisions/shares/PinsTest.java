@@ -2,10 +2,9 @@ package dev.trimtab.decisions.shares;
 
 import static dev.trimtab.decisions.shares.Runs.lastShares;
 import static dev.trimtab.decisions.shares.Runs.lastSharesAt;
+import static dev.trimtab.decisions.shares.Runs.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.trimtab.decisions.cases.CaseText;
-import dev.trimtab.decisions.rules.Judge;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -17,14 +16,14 @@ import org.junit.jupiter.params.provider.CsvSource;
 class PinsTest {
     @Test
     void the_end_of_an_even_pin_does_not_change_a_single_answer() {
-        assertThat(Judge.run(CaseText.read("""
+        assertThat(run("""
                 region default 100%
                 edge a weight=50
                 edge b weight=100
                 provider dns1 rfc2136
                 1m pin p1 default a=50%,b=50% until 3m
                 end 6m
-                """)).shares())
+                """).shares())
                 .singleElement()
                 .satisfies(answer -> assertThat(answer.bp()).containsOnlyKeys("b"));
     }

@@ -1,10 +1,9 @@
 package dev.trimtab.decisions.shares;
 
 import static dev.trimtab.decisions.shares.Runs.lastShares;
+import static dev.trimtab.decisions.shares.Runs.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.trimtab.decisions.cases.CaseText;
-import dev.trimtab.decisions.rules.Judge;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -14,7 +13,7 @@ import org.junit.jupiter.api.Test;
 class RemovedCdnsTest {
     @Test
     void users_of_a_removed_cdn_get_no_sorry_page_because_the_other_one_is_cold() {
-        var trace = Judge.run(CaseText.read("""
+        var trace = run("""
                 region default 100%
                 edge a weight=0 warm=90% cold=40%
                 edge b weight=10 warm=95% cold=40%
@@ -23,7 +22,7 @@ class RemovedCdnsTest {
                 1m weight a 10
                 1m remove b
                 end 5m
-                """));
+                """);
 
         assertThat(trace.shares()).allSatisfy(answer -> assertThat(answer.bp()).doesNotContainKey("s"));
         assertThat(trace.alarms().toString()).contains("held by origin-load");

@@ -1,11 +1,11 @@
 package dev.trimtab.decisions.shares;
 
+import static dev.trimtab.decisions.shares.Runs.allShares;
 import static dev.trimtab.decisions.shares.Runs.lastShares;
 import static dev.trimtab.decisions.shares.Runs.lastSharesIn;
+import static dev.trimtab.decisions.shares.Runs.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.trimtab.decisions.cases.CaseText;
-import dev.trimtab.decisions.rules.Judge;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -72,7 +72,7 @@ class ReturnsTest {
 
     @Test
     void a_hold_down_and_a_return_at_full_edges_need_no_rebalancing() {
-        assertThat(Judge.run(CaseText.read("""
+        assertThat(run("""
                 region default 60%
                 region de 40%
                 edge a weight=50 capacity=70%
@@ -82,7 +82,7 @@ class ReturnsTest {
                 3m demand 120%
                 5m fail a 0% de
                 end 45m
-                """)).why())
+                """).why())
                 .filteredOn(why -> why.t() > 600 && why.text().startsWith("WRITE"))
                 .hasSize(4)
                 .allSatisfy(why -> assertThat(why.text()).startsWith("WRITE RETURN"));
@@ -92,7 +92,7 @@ class ReturnsTest {
     @ParameterizedTest
     @ValueSource(ints = {112, 114, 117})
     void regions_of_different_sizes_return_between_two_full_edges(int demand) {
-        var trace = Judge.run(CaseText.read("""
+        var trace = run("""
                 region default 60%%
                 region de 40%%
                 edge a weight=50 capacity=60%%
@@ -101,7 +101,7 @@ class ReturnsTest {
                 5m fail a 0%% de
                 10m demand %d%%
                 end 55m
-                """.formatted(demand)));
+                """.formatted(demand));
 
         assertThat(trace.shares().reversed().subList(0, 2))
                 .allSatisfy(answer -> assertThat(answer.bp()).isEqualTo(Map.of("a", 5_000, "b", 5_000)));
@@ -112,7 +112,7 @@ class ReturnsTest {
 
     @Test
     void a_small_region_returns_between_two_edges_without_spare_capacity() {
-        assertThat(Judge.run(CaseText.read("""
+        assertThat(run("""
                 region default 70%
                 region de 30%
                 edge a weight=50 capacity=50%
@@ -120,9 +120,7 @@ class ReturnsTest {
                 1m fail a 100% de
                 5m fail a 0% de
                 end 55m
-                """)).why())
-                .last()
-                .matches(why -> why.text().endsWith("shares are as planned"));
+                """).why()).last().matches(why -> why.text().endsWith("shares are as planned"));
     }
 
     @Test
@@ -310,5 +308,23 @@ class ReturnsTest {
                 8m signal a 20%
                 end 30m
                 """)).containsOnlyKeys("b");
+    }
+
+    @Test
+    void with_one_answer_a_held_return_lets_users_leave_the_origin_for_a_cdn_with_enough_capacity() {
+        assertThat(allShares("""
+                provider dns1 rfc2136
+                edge a weight=70
+                edge b weight=30 capacity=80%
+                origin o
+                0s demand 50%
+                1m fail a 100% *
+                1m fail b 100% *
+                3m fail a 0% *
+                3m fail b 0% *
+                4m signal a 10%
+                50m signal a 0%
+                end 60m
+                """)).endsWith(Map.of("o", 10_000), Map.of("b", 10_000), Map.of("a", 10_000));
     }
 }

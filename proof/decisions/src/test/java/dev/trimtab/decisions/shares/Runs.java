@@ -6,12 +6,12 @@ import dev.trimtab.decisions.run.Trace;
 import java.util.List;
 import java.util.Map;
 
-/** Runs the text of a case, to which it adds the region {@code default}. */
+/** Runs the text of a case, to which it adds the region {@code default} if that is missing. */
 final class Runs {
     private Runs() {}
 
     static Trace run(String text) {
-        return Judge.run(CaseText.read("region default 100%\n" + text));
+        return Judge.run(CaseText.read(text.contains("region default") ? text : "region default 100%\n" + text));
     }
 
     /** The shares after each write, from the first plan on. */

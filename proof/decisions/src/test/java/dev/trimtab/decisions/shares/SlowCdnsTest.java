@@ -5,8 +5,6 @@ import static dev.trimtab.decisions.shares.Runs.lastSharesIn;
 import static dev.trimtab.decisions.shares.Runs.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.trimtab.decisions.cases.CaseText;
-import dev.trimtab.decisions.rules.Judge;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -236,7 +234,7 @@ class SlowCdnsTest {
 
     @Test
     void a_slow_cdn_that_had_failed_makes_room_for_a_failover_in_another_region() {
-        var answers = Judge.run(CaseText.read("""
+        var answers = run("""
                 region default 60%
                 region de 40%
                 edge a weight=50
@@ -245,7 +243,7 @@ class SlowCdnsTest {
                 5m fail a 0% default
                 5m slow a 200% default
                 end 8m
-                """)).shares().stream()
+                """).shares().stream()
                 .filter(answer -> answer.region().equals("de"))
                 .toList();
 
@@ -295,7 +293,7 @@ class SlowCdnsTest {
 
     @Test
     void a_return_to_a_slow_cdn_takes_no_users_of_a_healthy_one() {
-        var answers = Judge.run(CaseText.read("""
+        var answers = run("""
                 settings fast
                 region default 100%
                 edge a weight=70
@@ -306,7 +304,7 @@ class SlowCdnsTest {
                 5m slow a 400% *
                 5m slow o 400% *
                 end 15m
-                """)).shares();
+                """).shares();
 
         assertThat(answers.subList(1, answers.size()))
                 .allSatisfy(answer -> assertThat(answer.bp()).containsEntry("b", 5_800));

@@ -2,10 +2,9 @@ package dev.trimtab.decisions.shares;
 
 import static dev.trimtab.decisions.shares.Runs.lastShares;
 import static dev.trimtab.decisions.shares.Runs.lastSharesIn;
+import static dev.trimtab.decisions.shares.Runs.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.trimtab.decisions.cases.CaseText;
-import dev.trimtab.decisions.rules.Judge;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -20,7 +19,7 @@ class SorryPagesTest {
     @ParameterizedTest
     @ValueSource(ints = {2, 4, 5, 26, 28})
     void errors_of_the_origin_send_no_users_to_it_or_to_the_sorry_page(int seed) {
-        var answers = Judge.run(CaseText.read("""
+        var answers = run("""
                 region default 100%%
                 edge a weight=50
                 edge b weight=50
@@ -32,7 +31,7 @@ class SorryPagesTest {
                 15m fail a 100%% *
                 seed %d
                 end 20m
-                """.formatted(seed))).shares();
+                """.formatted(seed)).shares();
 
         assertThat(answers).allSatisfy(answer -> assertThat(answer.bp()).doesNotContainKeys("o", "s"));
         assertThat(answers.getLast().bp()).containsOnlyKeys("b");
@@ -69,7 +68,7 @@ class SorryPagesTest {
 
     @Test
     void users_do_not_pass_through_the_sorry_page_on_their_way_to_the_origin() {
-        var answers = Judge.run(CaseText.read("""
+        var answers = run("""
                 region default 100%
                 settings default probes=2 networks=5
                 edge a weight=50
@@ -86,7 +85,7 @@ class SorryPagesTest {
                 3m fail c 80% *
                 seed 173
                 end 6m
-                """)).shares();
+                """).shares();
 
         assertThat(answers).allSatisfy(answer -> assertThat(answer.bp()).doesNotContainKey("s"));
         assertThat(answers.getLast().bp()).containsKey("o").doesNotContainKey("a");
@@ -144,7 +143,7 @@ class SorryPagesTest {
 
     @Test
     void a_sorry_page_in_another_region_keeps_no_users_on_the_better_cache() {
-        assertThat(Judge.run(CaseText.read("""
+        assertThat(run("""
                 region default 50%
                 region de 50%
                 edge a weight=50 warm=95% cold=20%
@@ -156,7 +155,7 @@ class SorryPagesTest {
                 1m fail o 100% de
                 6m weight a 0
                 end 7m
-                """)).shares().getLast().bp()).containsOnlyKeys("b");
+                """).shares().getLast().bp()).containsOnlyKeys("b");
     }
 
     @Test
