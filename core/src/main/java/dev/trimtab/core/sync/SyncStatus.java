@@ -241,13 +241,13 @@ public record SyncStatus(
                 : this;
     }
 
-    /** The authoritative servers were checked at this time. */
+    /** The authoritative servers were checked at this time. Older records count until then only if an earlier check saw them. */
     public SyncStatus seen(Verification found, Instant at) {
         boolean everywhere = found instanceof Verification.Converged;
         return records(
                 held,
                 everywhere ? Optional.empty() : replaced,
-                remembered(replaced.filter(old -> everywhere).map(old -> Expiring.ours(old, at)).stream(), at),
+                remembered(everywhere ? earlier(at) : Stream.empty(), at),
                 acceptedAt,
                 Optional.of(found));
     }

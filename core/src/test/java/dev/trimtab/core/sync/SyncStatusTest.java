@@ -11,6 +11,7 @@ import dev.trimtab.core.records.RecordSet;
 import dev.trimtab.core.records.WeightedAnswer;
 import dev.trimtab.core.spec.Answer;
 import dev.trimtab.core.spec.NameSpec;
+import dev.trimtab.core.verify.Verification;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -62,5 +63,17 @@ class SyncStatusTest {
                 .containsExactly(NOW.plusSeconds(70), NOW.plusSeconds(20).plus(HOUR));
         assertThat(until(status.holds(set(2), NOW.plusSeconds(20), NOW.plus(Duration.ofHours(2)))))
                 .isEmpty();
+    }
+
+    @Test
+    void a_late_first_check_of_the_name_servers_brings_no_expired_records_back() {
+        SyncStatus written = SyncStatus.unknown(World.DNS).holds(set(1), NOW).holds(set(2), NOW);
+        Instant late = NOW.plusSeconds(300);
+        Verification everywhere = new Verification.Converged(2, 0);
+
+        assertThat(until(written.seen(everywhere, late))).isEmpty();
+        assertThat(until(written.seen(new Verification.Spreading("one is behind", 5_000), NOW)
+                        .seen(everywhere, late)))
+                .containsExactly(late.plusSeconds(60));
     }
 }
