@@ -159,7 +159,10 @@ final class OverviewRoutes {
                 round.spec().digest(),
                 round.lease().isPresent(),
                 store.up(),
-                ActiveProblems.stopped(round, now),
+                // The age of a shared result is measured in rounds. Without new ones, this part of its key ends it.
+                ActiveProblems.stopped(round, now)
+                        ? Duration.between(round.at(), now).dividedBy(AGE_MAX)
+                        : -1,
                 SharedResult.interventions(round),
                 ports.signIn().emergency().uses().size());
         return surveys.of(round, basis, () -> survey(round, store, now));

@@ -171,4 +171,15 @@ class NameSearchIT extends AgainstRunningApi {
         await().until(() ->
                 read("/v1/overview", "?limit=0").path("asOf").asText().equals(later.toString()));
     }
+
+    @Test
+    void a_shared_overview_keeps_counting_the_time_since_the_loop_stopped() throws Exception {
+        api.view.set(Optional.of(names(OverviewRoutes.SHARED_FROM_NAMES, Rounds.NOW)));
+
+        for (int seconds : List.of(19, 300)) {
+            api.now.set(Rounds.NOW.plusSeconds(seconds));
+
+            assertThat(read("/v1/overview", "?limit=0").toString()).contains("stopped " + seconds + " s ago");
+        }
+    }
 }
