@@ -133,6 +133,14 @@ public final class WriteThreads implements WriteLanes, AutoCloseable {
     }
 
     @Override
+    public synchronized void repeat(ProviderId provider, SteeredName name) {
+        writes(provider)
+                .waiting
+                .values()
+                .forEach(offers -> offers.computeIfPresent(name, (same, offer) -> new Offer(offer.write(), round)));
+    }
+
+    @Override
     public synchronized void withdraw(ProviderId provider, SteeredName name) {
         writes(provider).withdraw(name);
     }
@@ -180,7 +188,7 @@ public final class WriteThreads implements WriteLanes, AutoCloseable {
     /** The number of threads for writes of this urgency; none for a provider that was removed. */
     private static int limit(int lanes, Urgency urgency) {
         return switch (urgency) {
-            case FAILOVER -> lanes == 0 ? 0 : lanes + MORE_FOR_FAILOVERS;
+            case OUTAGE, FAILOVER -> lanes == 0 ? 0 : lanes + MORE_FOR_FAILOVERS;
             case NEWS -> lanes;
             case ROUTINE -> lanes - RESERVED_FOR_CHANGES;
         };

@@ -70,6 +70,23 @@ class WriteThreadsTest {
     }
 
     @Test
+    void a_repeated_offer_waits_for_one_more_round() {
+        List<String> ran = new CopyOnWriteArrayList<>();
+        try (WriteThreads lanes = new WriteThreads(provider -> 1, ended::incrementAndGet)) {
+            assertThat(start(lanes, NARROW, 0, Urgency.NEWS)).isTrue();
+            SteeredName name = SteeredName.of("postponed.example.com");
+            lanes.offer(NARROW, name, Urgency.NEWS, () -> true, () -> ran.add("postponed"));
+            lanes.endRound();
+            lanes.repeat(NARROW, name);
+            lanes.endRound();
+
+            end.countDown();
+            await().until(() -> ended.get() == 1);
+            assertThat(ran).containsExactly("postponed");
+        }
+    }
+
+    @Test
     void offers_wait_for_a_thread_unless_the_next_round_has_dropped_them() {
         List<String> ran = new CopyOnWriteArrayList<>();
         try (WriteThreads lanes = new WriteThreads(provider -> 1, ended::incrementAndGet)) {

@@ -4,6 +4,7 @@ import dev.trimtab.core.event.Event;
 import dev.trimtab.core.health.NameHealth;
 import dev.trimtab.core.intervention.Intervention;
 import dev.trimtab.core.name.CdnId;
+import dev.trimtab.core.name.ClockSkewGuard;
 import dev.trimtab.core.name.ProviderId;
 import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.name.SortedArrayMap;
@@ -20,20 +21,26 @@ import dev.trimtab.core.status.NameView;
 import dev.trimtab.core.status.ResolverAnswers;
 import dev.trimtab.core.status.RoundView;
 import dev.trimtab.core.sync.ProviderRecords;
+import dev.trimtab.core.sync.SyncStatus;
 import dev.trimtab.core.sync.Synchronizer;
 import dev.trimtab.core.sync.TestWrites;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
+import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiPredicate;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 
 /**
  * The control loop. One round reads all inputs, decides for each name that is due, and hands the desired records to the
@@ -48,6 +55,12 @@ public final class ControlLoop {
     /** This many names are planned before they are decided. So the first writes start early, and few plans wait in memory. */
     private static final int BATCH = 1_024;
 
+    /**
+     * After deciding for so long, a round leaves its remaining batches to the next one, which reads new input. Otherwise
+     * a busy controller would always decide its last names on reports that are too old for a write.
+     */
+    private static final Duration POSTPONE_AFTER = Duration.ofSeconds(3);
+
     private final LoopPorts ports;
     private final InputReader inputs;
     private final WorkQueue queue = new WorkQueue();
@@ -58,6 +71,7 @@ public final class ControlLoop {
     private final PropagationTracker propagation;
     private final ResolverAnswers resolvers = new ResolverAnswers();
     private final int parallelFrom;
+    private final int batch;
 
     private final Approvals approvals = new Approvals();
     /** Names whose records an operator's request has changed since the last round. */
@@ -66,6 +80,9 @@ public final class ControlLoop {
     private final TreeMap<SteeredName, NameView> views = new TreeMap<>();
     /** Views of the names that this round has processed so far. */
     private final List<NameView> processed = new ArrayList<>();
+
+    /** The same, and the postponed ones whose writes have finished. */
+    private final List<NameView> updated = new ArrayList<>();
 
     /** The views as other threads see them. */
     private SortedArrayMap<SteeredName, NameView> shown = SortedArrayMap.copyOf(views);
@@ -82,14 +99,15 @@ public final class ControlLoop {
      * @param writeTimeout time limit of one read or write at a provider
      */
     public ControlLoop(LoopPorts ports, Spec spec, String owner, Duration writeTimeout) {
-        this(ports, spec, owner, writeTimeout, PARALLEL_FROM);
+        this(ports, spec, owner, writeTimeout, PARALLEL_FROM, BATCH);
     }
 
-    /** @param parallelFrom with this many due names, several threads plan */
-    ControlLoop(LoopPorts ports, Spec spec, String owner, Duration writeTimeout, int parallelFrom) {
+    /** With other values than {@link #PARALLEL_FROM} and {@link #BATCH}. */
+    ControlLoop(LoopPorts ports, Spec spec, String owner, Duration writeTimeout, int parallelFrom, int batch) {
         this.ports = ports;
         this.spec = spec;
         this.parallelFrom = parallelFrom;
+        this.batch = batch;
         TestWrites testWrites = new TestWrites(ports, writeTimeout);
         this.synchronizer = new Synchronizer(ports, testWrites, owner, writeTimeout);
         this.inputs = new InputReader(ports, synchronizer, testWrites);
@@ -113,18 +131,39 @@ public final class ControlLoop {
         Optional<RoundInput> before = previous;
         previous = Optional.empty();
         processed.clear();
+        updated.clear();
         RoundInput input = read(drills, now);
-        List<NameSpec> due = due(before, input);
-        for (int first = 0; first < due.size(); first += BATCH) {
-            List<NameSpec> batch = due.subList(first, Math.min(first + BATCH, due.size()));
-            List<Planned> plans = propose(batch, before.isEmpty(), input);
-            recentMoves.evaluated(() -> plans.stream()
-                    .collect(Collectors.toMap(planned -> planned.name().name(), Planned::health)));
-            plans.forEach(planned -> decide(planned, input));
-        }
+        Deque<NameSpec> left = decideInTime(due(before, input), before, input);
+        postpone(left, before.orElse(input).now(), input);
         RoundView round = end(input);
         previous = Optional.of(input);
         return round;
+    }
+
+    /** Decides batch after batch, and returns the names for which there was no time. */
+    private Deque<NameSpec> decideInTime(List<NameSpec> due, Optional<RoundInput> before, RoundInput input) {
+        boolean evaluateAll = before.isEmpty();
+        Predicate<NameSpec> mayPostpone = before.map(input::mayPostpone).orElse(name -> false);
+        // The names that cannot be postponed come first.
+        Deque<NameSpec> left = new ArrayDeque<>(
+                due.size() <= batch
+                        ? due
+                        : due.stream()
+                                .sorted(Comparator.comparing(mayPostpone::test))
+                                .toList());
+        recentMoves.expect(left, name -> healthAhead(name, evaluateAll, input));
+        Instant began = ports.now();
+        do {
+            for (Planned planned : propose(left.stream().limit(batch).toList(), evaluateAll, input)) {
+                decide(planned, input);
+                left.removeFirst();
+            }
+        } while (!left.isEmpty() && !(mayPostpone.test(left.getFirst()) && timeIsUp(began)));
+        return left;
+    }
+
+    private boolean timeIsUp(Instant began) {
+        return ClockSkewGuard.passed(began, POSTPONE_AFTER, ports.now());
     }
 
     /** Reads all ports, and the stored state: other controllers than the leader in every round, a new leader once. */
@@ -166,6 +205,30 @@ public final class ControlLoop {
         return due;
     }
 
+    private void postpone(Collection<NameSpec> left, Instant previousRound, RoundInput input) {
+        queue.postpone(left, previousRound);
+        left.forEach(name -> carryOver(name.name(), input));
+    }
+
+    /**
+     * For a postponed name. Its health is evaluated later, and its writes stay in their queues. Its view gets the results of
+     * finished writes: otherwise the status would blame the provider.
+     */
+    private void carryOver(SteeredName name, RoundInput input) {
+        if (input.changedNames().contains(name)) {
+            states.reevaluate(name);
+        }
+        NameView last = views.get(name);
+        if (last != null) {
+            last.syncStatuses().keySet().forEach(provider -> ports.lanes().repeat(provider, name));
+            SortedMap<ProviderId, SyncStatus> statuses =
+                    synchronizer.records(name, last.syncStatuses().keySet()).statuses();
+            if (!statuses.equals(last.syncStatuses())) {
+                update(last.withSyncStatuses(statuses));
+            }
+        }
+    }
+
     /** Drops everything that belongs to removed names. */
     private void configure(Spec configured) {
         Set<SteeredName> names = configured.names().keySet();
@@ -174,6 +237,7 @@ public final class ControlLoop {
         approvals.retain(names);
         synchronizer.configure(configured);
         propagation.retain(names);
+        gateControl.retain(names);
     }
 
     /**
@@ -202,10 +266,7 @@ public final class ControlLoop {
      * @param result of the whole step, if it depends on no other name
      */
     private record Planned(
-            NameSpec name,
-            NameHealth health,
-            Supplier<Reconciler.Candidate> candidate,
-            Optional<Reconciler.Result> result) {}
+            NameSpec name, Supplier<Reconciler.Candidate> candidate, Optional<Reconciler.Result> result) {}
 
     /** The first half of each step. It depends on no other name, so it may run in parallel. */
     private List<Planned> propose(List<NameSpec> due, boolean evaluateAll, RoundInput input) {
@@ -213,12 +274,10 @@ public final class ControlLoop {
                 .map(name -> {
                     try {
                         Reconciler.Candidate candidate = plan(name, evaluateAll, input);
-                        return new Planned(
-                                name, candidate.input().health(), () -> candidate, Reconciler.admitAlone(candidate));
+                        return new Planned(name, () -> candidate, Reconciler.admitAlone(candidate));
                     } catch (RuntimeException bug) {
                         return new Planned(
                                 name,
-                                NameHealth.NONE,
                                 () -> {
                                     throw bug;
                                 },
@@ -229,6 +288,20 @@ public final class ControlLoop {
     }
 
     private Reconciler.Candidate plan(NameSpec name, boolean evaluateAll, RoundInput input) {
+        NameState state = states.get(name.name());
+        return Reconciler.propose(evaluateAll ? state.unplanned() : state, stepInput(name, evaluateAll, input));
+    }
+
+    /** The health that a name will be decided with. If that throws, it does so again in the name's own step, which reports it. */
+    private NameHealth healthAhead(NameSpec name, boolean evaluateAll, RoundInput input) {
+        try {
+            return stepInput(name, evaluateAll, input).health();
+        } catch (RuntimeException reportedLater) {
+            return NameHealth.NONE;
+        }
+    }
+
+    private StepInput stepInput(NameSpec name, boolean evaluateAll, RoundInput input) {
         NameState state = states.get(name.name());
         List<DnsProvider> providers = input.providersOf(name);
         List<Capabilities> capabilities =
@@ -252,7 +325,7 @@ public final class ControlLoop {
                 ? state.health()
                 : state.health()
                         .next(input.spec(), name, regions, input.health(), hasUsers(state, records), input.now());
-        StepInput step = new StepInput(
+        return new StepInput(
                 input.spec(),
                 name,
                 regions,
@@ -265,7 +338,6 @@ public final class ControlLoop {
                 approvals.of(name.name()),
                 input.fence().filter(fence -> !absent),
                 input.now());
-        return Reconciler.propose(evaluateAll ? state.unplanned() : state, step);
     }
 
     /** Whether a target has a share in the plan, or still has one at a provider. */
@@ -320,7 +392,7 @@ public final class ControlLoop {
             return planned;
         }
         Reconciler.Candidate again = Reconciler.propose(known, step.with(records));
-        return new Planned(planned.name(), planned.health(), () -> again, Optional.empty());
+        return new Planned(planned.name(), () -> again, Optional.empty());
     }
 
     /** Remembers the result of a step, and reports its events. */
@@ -335,6 +407,7 @@ public final class ControlLoop {
         states.reevaluate(name);
         queue.addAt(name, now);
         views.remove(name);
+        gateControl.need(name, Collections.emptySortedSet());
         ports.events().accept(Event.of(Event.Type.ROUND_FAILED, now, name, bug.toString()));
     }
 
@@ -366,9 +439,14 @@ public final class ControlLoop {
                 step.division(),
                 state.memory().changes(),
                 result.context());
-        views.put(step.name().name(), seen);
+        update(seen);
         processed.add(seen);
         propagation.seen(seen, step.now());
+    }
+
+    private void update(NameView seen) {
+        views.put(seen.spec().name(), seen);
+        updated.add(seen);
     }
 
     /** Saves the states of the names, and closes or opens the gates of origins. */
@@ -381,7 +459,7 @@ public final class ControlLoop {
     }
 
     private RoundView view(RoundInput input) {
-        shown = shown.replacing(processed, seen -> seen.spec().name())
+        shown = shown.replacing(updated, seen -> seen.spec().name())
                 .filter(replaced -> replaced.size() == views.size())
                 .orElseGet(() -> SortedArrayMap.copyOf(views));
         List<ResolverAnswers.Seen> answers = resolvers.of(input.spec(), input.reports(), input.now());
@@ -392,6 +470,7 @@ public final class ControlLoop {
                 input.vantages(ports.feed().refused()),
                 shown,
                 processed,
+                queue.postponed(),
                 input.testWrites(),
                 states.orphans(input.spec()),
                 input.signals(),

@@ -18,6 +18,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -48,7 +49,6 @@ final class OriginGateControl {
 
     /** The gates for the plans of this round. A controller that is not the leader does not know their present state. */
     SortedMap<CdnId, OriginGate> begin(Spec spec, Optional<Leadership.Lease> lease, boolean newTerm, Instant now) {
-        needed.clear();
         TreeMap<CdnId, OriginGate> standing = new TreeMap<>();
         for (CdnSpec cdn : spec.cdns().values()) {
             if (cdn.gated()) {
@@ -88,11 +88,17 @@ final class OriginGateControl {
                         .with("gate", gate.getClass().getSimpleName()));
     }
 
-    /** Notes the origins behind gates that the plan of a name needs. Such a name is processed in each round. */
+    /** Notes the origins behind gates that the plan of a name needs, until its next step. */
     void need(SteeredName name, SortedSet<CdnId> origins) {
-        if (!origins.isEmpty()) {
+        if (origins.isEmpty()) {
+            needed.remove(name);
+        } else {
             needed.put(name, origins);
         }
+    }
+
+    void retain(Set<SteeredName> configured) {
+        needed.keySet().retainAll(configured);
     }
 
     /** Sends the requests of this round. */
@@ -173,13 +179,16 @@ final class OriginGateControl {
      */
     private boolean proven(RoundView round, CdnId cdn, Instant opened) {
         return needing(round, cdn)
-                .anyMatch(seen -> probedSince(opened, seen.spec().detect(), round)
+                .anyMatch(seen -> probedSince(
+                                opened,
+                                seen.spec().detect(),
+                                round.asOf(seen.spec().name()))
                         && seen.states(cdn).stream().anyMatch(Verdict.State::usable));
     }
 
     /** Whether every agent has started a probe after the gate opened, and has its result. */
-    private static boolean probedSince(Instant opened, DetectSpec detect, RoundView round) {
-        return !round.at().isBefore(opened.plus(detect.interval()).plus(detect.timeout()));
+    private static boolean probedSince(Instant opened, DetectSpec detect, Instant verdictAt) {
+        return !verdictAt.isBefore(opened.plus(detect.interval()).plus(detect.timeout()));
     }
 
     /** Time limit for the proof: enough for the name with the slowest probes to become healthy. */

@@ -4,6 +4,7 @@ import dev.trimtab.core.health.NameHealth;
 import dev.trimtab.core.health.Verdict;
 import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.ClockSkewGuard;
+import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.name.SteeredName;
 import dev.trimtab.core.safety.Decision;
 import dev.trimtab.core.safety.RecentFailovers;
@@ -11,6 +12,7 @@ import dev.trimtab.core.spec.NameSpec;
 import dev.trimtab.core.spec.Spec;
 import dev.trimtab.core.spec.TargetSpec;
 import dev.trimtab.core.status.NameView;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.Collections;
@@ -22,20 +24,28 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Supplier;
-import java.util.stream.Stream;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /** Keeps track of which names left which CDN recently. Used only by the thread of the control loop. */
 public final class RecentMoves {
+    /** Names that wait for their step are evaluated ahead only so often, because that takes time from the steps. */
+    private static final Duration AHEAD_EVERY = Duration.ofSeconds(15);
+
     private final Map<CdnId, SequencedMap<SteeredName, Instant>> left = new HashMap<>();
 
     /** With returns and operators' moves, which must not delay a failover. */
     private final Map<CdnId, SequencedMap<SteeredName, Instant>> changed = new HashMap<>();
 
-    /** Health that is newer than the views of these names. Only a failover of many names asks for it. */
-    private Supplier<Map<SteeredName, NameHealth>> evaluated = Map::of;
+    private Collection<NameSpec> undecided = List.of();
+    private Function<NameSpec, NameHealth> health = name -> NameHealth.NONE;
 
-    /** Counted at the first use after new verdicts. */
+    /** Whether each CDN fails for a name that waits for its step. */
+    private Map<SteeredName, Map<CdnId, Boolean>> ahead = new HashMap<>();
+
+    private Instant aheadSince = Instant.EPOCH;
+
+    /** Counted at the first use in a round. Only a move of many names asks for it. */
     private Optional<SortedMap<CdnId, RecentFailovers.Spread>> counted = Optional.empty();
 
     /**
@@ -46,17 +56,33 @@ public final class RecentMoves {
     public RecentFailovers begin(Spec spec, SortedMap<SteeredName, NameView> views, Instant now) {
         left.values().forEach(names -> forgetOld(names, now));
         changed.values().forEach(names -> forgetOld(names, now));
-        evaluated(Map::of);
+        counted = Optional.empty();
         return new RecentFailovers(spec.names().size(), cdn -> of(left, cdn), cdn -> of(changed, cdn), () -> {
-            counted = counted.or(() -> Optional.of(spread(spec, views, evaluated.get())));
+            counted = counted.or(() -> Optional.of(spread(spec, views, evaluateAhead(now))));
             return counted.orElseThrow();
         });
     }
 
-    /** Notes the health of the names that are decided next, so that each of them knows for which others a CDN fails. */
-    void evaluated(Supplier<Map<SteeredName, NameHealth>> names) {
-        evaluated = names;
-        counted = Optional.empty();
+    /**
+     * Notes the names whose views are outdated, so that the first name of a round knows for which of the later ones a CDN fails.
+     *
+     * @param undecided the caller removes each name after its step
+     */
+    void expect(Collection<NameSpec> undecided, Function<NameSpec, NameHealth> health) {
+        this.undecided = undecided;
+        this.health = health;
+    }
+
+    private Map<SteeredName, Map<CdnId, Boolean>> evaluateAhead(Instant now) {
+        if (ahead.isEmpty() || ClockSkewGuard.passed(aheadSince, AHEAD_EVERY, now)) {
+            ahead = new HashMap<>();
+            aheadSince = now;
+        }
+        ahead.putAll(undecided.parallelStream()
+                .filter(name -> !ahead.containsKey(name.name()))
+                .collect(Collectors.toMap(
+                        NameSpec::name, name -> failing(health.apply(name).verdicts()))));
+        return ahead;
     }
 
     /** The names are ordered by time. The last ones go when the clock was set back. */
@@ -76,6 +102,7 @@ public final class RecentMoves {
 
     /** Notes the CDNs that lose share by a written decision. */
     public void note(SteeredName name, Decision decision) {
+        ahead.remove(name);
         if (decision.writes()) {
             for (CdnId cdn : decision.loses()) {
                 changed.computeIfAbsent(cdn, added -> new LinkedHashMap<>()).putLast(name, decision.at());
@@ -92,22 +119,15 @@ public final class RecentMoves {
     }
 
     private static SortedMap<CdnId, RecentFailovers.Spread> spread(
-            Spec spec, SortedMap<SteeredName, NameView> views, Map<SteeredName, NameHealth> newer) {
+            Spec spec, SortedMap<SteeredName, NameView> views, Map<SteeredName, Map<CdnId, Boolean>> newer) {
         TreeMap<CdnId, RecentFailovers.Spread> spread = new TreeMap<>();
         for (NameSpec name : spec.names().values()) {
-            Collection<SortedMap<CdnId, Verdict>> regions = Optional.ofNullable(newer.get(name.name()))
-                    .map(NameHealth::verdicts)
-                    .or(() -> Optional.ofNullable(views.get(name.name())).map(NameView::verdicts))
-                    .map(Map::values)
-                    .orElse(List.of());
+            Map<CdnId, Boolean> failing = Optional.ofNullable(newer.get(name.name()))
+                    .or(() -> Optional.ofNullable(views.get(name.name())).map(view -> failing(view.verdicts())))
+                    .orElse(Map.of());
             for (TargetSpec target : name.targets()) {
-                List<Verdict.State> states = regions.stream()
-                        .flatMap(verdicts -> Stream.ofNullable(verdicts.get(target.cdn())))
-                        .map(Verdict::state)
-                        .filter(state -> state != Verdict.State.UNKNOWN)
-                        .toList();
-                if (!states.isEmpty()) {
-                    boolean fails = states.stream().anyMatch(state -> state != Verdict.State.HEALTHY);
+                Boolean fails = failing.get(target.cdn());
+                if (fails != null) {
                     spread.merge(
                             target.cdn(),
                             new RecentFailovers.Spread(fails ? 1 : 0, 1),
@@ -117,5 +137,17 @@ public final class RecentMoves {
             }
         }
         return spread;
+    }
+
+    /** For each CDN with a verdict, whether it fails in any region. */
+    private static Map<CdnId, Boolean> failing(SortedMap<RegionId, SortedMap<CdnId, Verdict>> verdicts) {
+        Map<CdnId, Boolean> fails = new HashMap<>();
+        verdicts.values()
+                .forEach(region -> region.forEach((cdn, verdict) -> {
+                    if (verdict.state() != Verdict.State.UNKNOWN) {
+                        fails.merge(cdn, verdict.state() != Verdict.State.HEALTHY, Boolean::logicalOr);
+                    }
+                }));
+        return Map.copyOf(fails);
     }
 }

@@ -28,6 +28,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /**
  * Everything from outside that a round depends on, as it was when the round began.
@@ -85,6 +86,19 @@ record RoundInput(
                 && gates.equals(next.gates)
                 && fence().equals(next.fence())
                 && !next.now.isBefore(now);
+    }
+
+    /**
+     * The names that this round may leave to the next one. Not those with a new configuration, leader or intervention: drills and
+     * the API expect that one round shows the whole effect of such a change.
+     */
+    Predicate<NameSpec> mayPostpone(RoundInput before) {
+        boolean same = spec.equals(before.spec)
+                && providers.equals(before.providers)
+                && fence().equals(before.fence())
+                && !now.isBefore(before.now);
+        List<Intervention> changed = before.changedInterventions(this);
+        return name -> same && (changed.isEmpty() || changed.stream().noneMatch(one -> one.concerns(name.name())));
     }
 
     /** Interventions that are in force in only one of the two rounds. */

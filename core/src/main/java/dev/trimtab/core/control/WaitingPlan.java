@@ -1,5 +1,7 @@
 package dev.trimtab.core.control;
 
+import dev.trimtab.core.health.Verdict;
+import dev.trimtab.core.name.ClockSkewGuard;
 import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.name.Shares;
 import dev.trimtab.core.plan.CapacityLimits;
@@ -16,6 +18,7 @@ import dev.trimtab.core.safety.Decider;
 import dev.trimtab.core.safety.Decision;
 import dev.trimtab.core.spec.Automation;
 import dev.trimtab.core.sync.SyncStatus;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.Comparator;
@@ -32,12 +35,18 @@ final class WaitingPlan {
     /** Plans for a failover, an operator and a relief may wait together, each on top of the one before. */
     private static final int PLANS_MAX = 3;
 
+    /** A write normally begins at once. */
+    private static final Duration QUEUED_AFTER = Duration.ofSeconds(5);
+
+    /** During intermittent errors, a CDN is HEALTHY for shorter times. */
+    private static final Duration FAULT_OVER_AFTER = Duration.ofMinutes(1);
+
     private WaitingPlan() {}
 
     /** The state from which a step starts. While a plan waits, its caches stay cold, and the pause after its step does not begin. */
     static NameState reviewed(NameState state, StepInput input) {
         PlanStore.Memory memory = state.memory();
-        Optional<SyncStatus> newest = newestIfAllBehind(memory, input);
+        Optional<SyncStatus> newest = newestIfAllBehind(state, input);
         if (newest.isEmpty()) {
             return state;
         }
@@ -58,7 +67,8 @@ final class WaitingPlan {
                 .filter(before -> before.publication().orElseThrow().plan().roundsTo(served))
                 .orElseGet(() -> estimatedWithout(waiting, served, since, input));
         if (!lacksApproval(accepted, newest.get().generation(), input)
-                && decidedAgain(accepted.plan(), state.with(earlier), input)) {
+                && (keepsItsPlace(accepted, served, input)
+                        || decidedAgain(accepted.plan(), state.with(earlier), input))) {
             return state.with(
                     waiting.with(accepted, TargetMemory.withStepsAt(waiting.targetStates(), since, input.now())));
         }
@@ -93,7 +103,8 @@ final class WaitingPlan {
      * The provider with the newest records, if the leader is certain that none has the published plan. One that is further behind may
      * still send users to a CDN that they have left at the others.
      */
-    private static Optional<SyncStatus> newestIfAllBehind(PlanStore.Memory memory, StepInput input) {
+    private static Optional<SyncStatus> newestIfAllBehind(NameState state, StepInput input) {
+        PlanStore.Memory memory = state.memory();
         if (memory.publication().isEmpty()
                 || input.fence().isEmpty()
                 || input.records().writing()) {
@@ -101,7 +112,7 @@ final class WaitingPlan {
         }
         Collection<SyncStatus> statuses = input.records().statuses().values();
         for (SyncStatus status : statuses) {
-            if (!lacks(status, memory.generation())) {
+            if (!lacks(status, memory.generation()) && !queued(status, state, input)) {
                 return Optional.empty();
             }
         }
@@ -116,6 +127,37 @@ final class WaitingPlan {
                 ? status.state() == SyncStatus.State.BLOCKED
                 : status.state() == SyncStatus.State.OUT_OF_SYNC
                         && status.generation().compareTo(plan) < 0;
+    }
+
+    /**
+     * Whether no sync has ended since the plan was accepted, as behind other names at a provider with a rate limit. The status is then
+     * still that of an older plan. It counts only if no earlier leader can have written since.
+     */
+    private static boolean queued(SyncStatus status, NameState state, StepInput input) {
+        Publication plan = state.memory().publication().orElseThrow();
+        return status.inSync()
+                && status.generation().compareTo(plan.generation()) < 0
+                && status.generation().compareTo(state.inherited()) >= 0
+                && input.fence().equals(Optional.of(plan.generation().fence()))
+                && ClockSkewGuard.passed(plan.at(), QUEUED_AFTER, input.now());
+    }
+
+    /**
+     * A {@link #queued} plan is decided again only if it moves users for a fault that is over. One doubtful round would otherwise
+     * cost it its place in the queue, and its approval.
+     */
+    private static boolean keepsItsPlace(Publication accepted, Plan served, StepInput input) {
+        boolean queued = input.records().statuses().values().stream().anyMatch(SyncStatus::inSync);
+        return queued && !(accepted.move() == Move.ESCAPE && leavesOnlyRecovered(accepted.plan(), served, input));
+    }
+
+    private static boolean leavesOnlyRecovered(Plan accepted, Plan served, StepInput input) {
+        return input.verdicts().values().stream()
+                .flatMap(inRegion -> inRegion.values().stream())
+                .filter(from -> accepted.in(from.region()).of(from.target().cdn())
+                        < served.in(from.region()).of(from.target().cdn()))
+                .allMatch(from -> from.state() == Verdict.State.HEALTHY
+                        && ClockSkewGuard.passed(from.since(), FAULT_OVER_AFTER, input.now()));
     }
 
     /** Whether one of the unwritten plans was accepted without an approval, and the mode is now {@code recommend}. */

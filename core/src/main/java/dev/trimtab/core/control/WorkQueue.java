@@ -5,14 +5,18 @@ import dev.trimtab.core.name.SteeredName;
 import dev.trimtab.core.spec.NameSpec;
 import dev.trimtab.core.spec.Spec;
 import java.time.Instant;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The names that a round must process: those with new input, and those whose time has come. The others cost nothing,
@@ -25,6 +29,8 @@ final class WorkQueue {
 
     /** Replaced after each round: reading and clearing a set takes as long as it was large at most. */
     private Set<SteeredName> queued = new HashSet<>();
+
+    private Map<SteeredName, Instant> postponed = Map.of();
 
     private boolean all = true;
 
@@ -50,6 +56,18 @@ final class WorkQueue {
         queued.add(name);
     }
 
+    /** Ends a round. The names that it had no time for come first in the next one. */
+    void postpone(Collection<NameSpec> left, Instant previousRound) {
+        Map<SteeredName, Instant> since = new LinkedHashMap<>();
+        left.forEach(name -> since.put(name.name(), postponed.getOrDefault(name.name(), previousRound)));
+        postponed = Collections.unmodifiableMap(since);
+    }
+
+    /** For each of them, the last round after which it was up to date. */
+    Map<SteeredName, Instant> postponed() {
+        return postponed;
+    }
+
     /** Processes the name at this time, or earlier if it gets new input. */
     void addAt(SteeredName name, Instant at) {
         if (!at.equals(dueAt.put(name, at))) {
@@ -57,7 +75,7 @@ final class WorkQueue {
         }
     }
 
-    /** Returns the names to process now, in alphabetical order, and removes them from the queue. */
+    /** Removes and returns the names to process now: the postponed ones in their order, then the others alphabetically. */
     List<NameSpec> take(Spec spec, Instant now) {
         while (!byTime.isEmpty() && !byTime.peek().at().isAfter(now)) {
             Due due = byTime.remove();
@@ -75,6 +93,15 @@ final class WorkQueue {
                         .toList();
         queued = new HashSet<>();
         all = false;
-        return names;
+        return postponed.isEmpty() ? names : afterPostponed(names, spec);
+    }
+
+    private List<NameSpec> afterPostponed(List<NameSpec> others, Spec spec) {
+        Set<SteeredName> first = postponed.keySet();
+        return Stream.concat(
+                        first.stream()
+                                .flatMap(name -> Stream.ofNullable(spec.names().get(name))),
+                        others.stream().filter(name -> !first.contains(name.name())))
+                .toList();
     }
 }

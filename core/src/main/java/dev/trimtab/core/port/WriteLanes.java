@@ -23,6 +23,9 @@ public interface WriteLanes {
         start(provider, name, urgency, write);
     }
 
+    /** Lets the offer in a lane wait for one more round, because this one had no time for its name. */
+    default void repeat(ProviderId provider, SteeredName name) {}
+
     /** Drops the offer that waits in a lane. */
     default void withdraw(ProviderId provider, SteeredName name) {}
 
@@ -43,7 +46,9 @@ public interface WriteLanes {
 
     /** Order in which writes get capacity. */
     enum Urgency {
-        /** A plan that users wait for: it has reserved capacity. */
+        /** The first attempt to move users off a failing target. Later ones could keep all commands waiting. */
+        OUTAGE,
+        /** Any other plan that users wait for: it has reserved capacity. */
         FAILOVER,
         /** A plan that the provider does not have yet. */
         NEWS,

@@ -50,6 +50,21 @@ public record NameView(
         return verdicts.isEmpty() ? spec.regions() : List.copyOf(verdicts.keySet());
     }
 
+    public NameView withSyncStatuses(SortedMap<ProviderId, SyncStatus> newer) {
+        return new NameView(
+                spec,
+                verdicts,
+                interventions,
+                targetStates,
+                decision,
+                lastMove,
+                publication,
+                newer,
+                division,
+                changes,
+                context);
+    }
+
     /** What the control loop remembers of the name, without its decisions about drift. */
     public PlanStore.Memory memory() {
         return new PlanStore.Memory(publication, targetStates, changes);

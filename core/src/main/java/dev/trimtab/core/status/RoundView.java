@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -26,7 +27,8 @@ import java.util.stream.Collectors;
  * The state after a round. Immutable and safe for use by any thread.
  *
  * @param vantages every configured vantage, with the age of its newest report
- * @param processed those of {@code names} that this round has processed; the others are as before
+ * @param processed those of {@code names} that this round has decided
+ * @param postponed names that were due but that the round had no time for, each with the last round after which it was up to date
  * @param signals load as it was known
  * @param testWrites results of test writes for each provider; empty on a controller that is not the leader, because it
  *     writes nothing
@@ -43,6 +45,7 @@ public record RoundView(
         SortedMap<VantageId, AgentView> vantages,
         SortedMap<SteeredName, NameView> names,
         List<NameView> processed,
+        Map<SteeredName, Instant> postponed,
         SortedMap<ProviderId, TestWriteHistory> testWrites,
         List<SteeredName> orphans,
         LoadSignals signals,
@@ -74,6 +77,7 @@ public record RoundView(
                 vantages,
                 names,
                 List.copyOf(names.values()),
+                Map.of(),
                 testWrites,
                 orphans,
                 signals,
@@ -92,6 +96,7 @@ public record RoundView(
                 vantages,
                 others,
                 List.copyOf(others.values()),
+                postponed,
                 testWrites,
                 orphans,
                 signals,
@@ -99,6 +104,11 @@ public record RoundView(
                 convergences,
                 answers,
                 gates);
+    }
+
+    /** The time up to which the verdicts and the decision of a name are current. */
+    public Instant asOf(SteeredName name) {
+        return postponed.getOrDefault(name, at);
     }
 
     /** The regions for which any name has separate verdicts. */

@@ -221,6 +221,9 @@ public final class Synchronizer {
         boolean urgent = (publication.move() == Move.ESCAPE || publication.move() == Move.OPERATOR)
                 && state.attempted.compareTo(publication.generation()) < 0;
         SyncStatus status = state.status();
+        if (behind && urgent && desired.relieves(ServedShares.of(status))) {
+            return Optional.of(WriteLanes.Urgency.OUTAGE);
+        }
         if (behind && (urgent || ClockSkewGuard.over(status.retryAt(), SyncDecision.RETRY_MAX, now))) {
             return Optional.of(
                     desired.urgentAfter(ServedShares.of(status))

@@ -48,11 +48,11 @@ class ControlLoopTest {
     @Test
     void users_leave_a_failing_edge_at_once() {
         healthy().fail(A, FailureClass.STATUS);
-        assertThat(world.trouble.urgencies).doesNotContain(WriteLanes.Urgency.FAILOVER);
+        assertThat(world.trouble.urgencies).doesNotContain(WriteLanes.Urgency.OUTAGE, WriteLanes.Urgency.FAILOVER);
 
         world.run(Duration.ofSeconds(1));
 
-        assertThat(world.trouble.urgencies).contains(WriteLanes.Urgency.FAILOVER);
+        assertThat(world.trouble.urgencies).contains(WriteLanes.Urgency.OUTAGE);
         assertThat(world.published()).isEqualTo(shares(0, 10_000));
         assertThat(verdict(world).cause()).contains(FailureClass.STATUS);
         assertThat(world.eventTypes())

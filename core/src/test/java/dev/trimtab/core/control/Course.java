@@ -331,7 +331,8 @@ public final class Course {
                         gate.behaves(course.gateBehaves);
                         return gate.ask(origin, bypass, ask, token, timeout);
                     });
-            loop = new ControlLoop(ports, CourseSpecs.spec(1_000, false), OWNER, Duration.ofSeconds(3), parallelFrom);
+            loop = new ControlLoop(
+                    ports, CourseSpecs.spec(1_000, false), OWNER, Duration.ofSeconds(3), parallelFrom, 1_024);
         }
 
         /** After a round that failed, the loop processes every name from the beginning. This one fails at its first read. */

@@ -9,6 +9,8 @@ import static dev.trimtab.core.control.World.START;
 
 import dev.trimtab.builder.SpecBuilder;
 import dev.trimtab.builder.Specs;
+import dev.trimtab.core.event.Event;
+import dev.trimtab.core.intervention.Intervention;
 import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.HostName;
 import dev.trimtab.core.name.ProbeId;
@@ -25,17 +27,19 @@ import dev.trimtab.core.observe.Outcome;
 import dev.trimtab.core.observe.ProbeResult;
 import dev.trimtab.core.observe.ReceivedReport;
 import dev.trimtab.core.observe.Report;
-import dev.trimtab.core.port.BypassGate;
 import dev.trimtab.core.port.DnsProvider;
 import dev.trimtab.core.port.LoopPorts;
 import dev.trimtab.core.spec.AddressFamily;
 import dev.trimtab.core.spec.Automation;
+import dev.trimtab.core.spec.CdnSpec;
 import dev.trimtab.core.spec.FailureClass;
 import dev.trimtab.core.spec.NameSpec;
 import dev.trimtab.core.spec.SafetyRuleSpec;
 import dev.trimtab.core.spec.Spec;
 import dev.trimtab.core.status.NameView;
+import dev.trimtab.core.status.RoundView;
 import dev.trimtab.fake.FakeDnsProvider;
+import dev.trimtab.fake.FakeGate;
 import dev.trimtab.fake.FakeLeadership;
 import java.time.Duration;
 import java.time.Instant;
@@ -48,6 +52,7 @@ import java.util.TreeMap;
 /** Twenty names on the same two edges, with a control loop and a clock that the test controls. */
 public abstract class ManyNames {
     protected static final int NAMES = 20;
+    protected static final int BATCH = 4;
 
     protected final FakeDnsProvider provider = new FakeDnsProvider(DNS, FakeDnsProvider.EXACT);
     private final TreeMap<VantageId, TreeMap<CheckId, CheckTally>> tallies = new TreeMap<>();
@@ -56,6 +61,18 @@ public abstract class ManyNames {
     protected int failing;
     /** With more names than this, edge-b alone fails. */
     protected int carriesNames = NAMES;
+
+    /** For this many names, edge-b fails, and the origin lets no probe through. */
+    protected int withoutTarget;
+
+    protected final FakeGate gate = new FakeGate();
+    protected boolean gated;
+    protected final List<Intervention> interventions = new ArrayList<>();
+
+    protected final Trouble lanes = new Trouble();
+
+    /** How long the loop needs for a changed verdict. */
+    protected Duration timePerVerdict = Duration.ZERO;
 
     private long sequence;
     private Instant now = START;
@@ -75,8 +92,12 @@ public abstract class ManyNames {
                 .count();
     }
 
+    protected RoundView newest() {
+        return loop.orElseThrow().view().orElseThrow();
+    }
+
     protected NameView view(SteeredName name) {
-        return loop.orElseThrow().view().orElseThrow().names().get(name);
+        return newest().names().get(name);
     }
 
     protected static List<SteeredName> names() {
@@ -100,6 +121,17 @@ public abstract class ManyNames {
         }
     }
 
+    /** New reports, and one round. */
+    protected void round() {
+        probe();
+        roundWithoutReports();
+    }
+
+    protected void roundWithoutReports() {
+        loop.orElseThrow().runOnce(now, List.of());
+        now = now.plusMillis(250);
+    }
+
     private void probe() {
         sequence++;
         boolean overloaded = sequence > 1 && left() > carriesNames;
@@ -113,7 +145,9 @@ public abstract class ManyNames {
                             new HostName("www.example.com"),
                             new ProbeId("home"),
                             AddressFamily.V4);
-                    boolean bad = (cdn.equals(A) && i < failing) || (cdn.equals(B) && overloaded);
+                    boolean bad = (cdn.equals(A) && i < failing)
+                            || (cdn.equals(B) && overloaded)
+                            || (!cdn.equals(A) && i < withoutTarget);
                     Outcome outcome = bad ? new Outcome.Fail(FailureClass.STATUS) : new Outcome.Pass();
                     TreeMap<CheckId, CheckTally> mine = tallies.computeIfAbsent(vantage, it -> new TreeMap<>());
                     CheckTally tally = mine.getOrDefault(check, CheckTally.EMPTY)
@@ -136,6 +170,14 @@ public abstract class ManyNames {
         Spec one = World.spec(Automation.AUTO);
         NameSpec model = one.names().get(World.WWW);
         SpecBuilder spec = Specs.from(one).names(List.of()).safetyRules(own);
+        if (gated) {
+            spec.cdn(Specs.origin(ORIGIN)
+                    .bypass(new CdnSpec.Bypass(
+                            Optional.of("https://gate.example.net/"),
+                            Optional.empty(),
+                            Duration.ofSeconds(10),
+                            Optional.empty())));
+        }
         for (SteeredName name : names()) {
             spec.name(Specs.from(model)
                     .name(name)
@@ -146,17 +188,17 @@ public abstract class ManyNames {
         LoopPorts ports = new LoopPorts(
                 () -> reports,
                 new FakeLeadership("one", 1),
-                List::of,
+                () -> interventions,
                 new InMemoryPlans(new TreeMap<>(), () -> false),
                 () -> providers,
                 (server, name, type, timeout) -> {
                     throw new IllegalStateException("the fake has no servers");
                 },
-                new Trouble(),
-                event -> {},
+                lanes,
+                event -> now = event.type() == Event.Type.VERDICT_CHANGED ? now.plus(timePerVerdict) : now,
                 () -> now,
                 () -> LoadSignals.NONE,
-                BypassGate.NONE);
-        return new ControlLoop(ports, spec.build(), OWNER, Duration.ofSeconds(3));
+                gate);
+        return new ControlLoop(ports, spec.build(), OWNER, Duration.ofSeconds(3), Integer.MAX_VALUE, BATCH);
     }
 }

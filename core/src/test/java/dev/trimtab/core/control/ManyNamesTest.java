@@ -103,4 +103,41 @@ class ManyNamesTest extends ManyNames {
         run(Duration.ofSeconds(30));
         assertThat(provider.applied()).hasSize(NAMES);
     }
+
+    @Test
+    @Tag("slow")
+    void failovers_that_wait_in_the_queue_are_withdrawn_when_the_outage_ends() {
+        run(Duration.ofSeconds(10));
+        lanes.providerIsSlow = true;
+        failing = NAMES;
+        run(Duration.ofSeconds(10));
+        assertThat(left()).isEqualTo(NAMES);
+        failing = 0;
+        run(Duration.ofSeconds(130));
+
+        lanes.providerIsSlow = false;
+        run(Duration.ofSeconds(2));
+
+        assertThat(left()).isZero();
+        assertThat(provider.applied())
+                .allSatisfy(set -> assertThat(set.shares().of(World.A)).isEqualTo(5_000));
+    }
+
+    @Test
+    void failovers_that_wait_in_the_queue_are_written_despite_a_short_recovery() {
+        run(Duration.ofSeconds(10));
+        lanes.providerIsSlow = true;
+        failing = NAMES;
+        run(Duration.ofSeconds(10));
+        failing = 0;
+        run(Duration.ofSeconds(10));
+
+        lanes.providerIsSlow = false;
+        run(Duration.ofSeconds(2));
+
+        assertThat(provider.applied())
+                .hasSize(2 * NAMES)
+                .filteredOn(set -> set.shares().of(World.A) == 0)
+                .hasSize(NAMES);
+    }
 }

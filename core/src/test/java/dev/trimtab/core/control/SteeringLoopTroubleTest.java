@@ -4,6 +4,7 @@ import static dev.trimtab.core.control.World.A;
 import static dev.trimtab.core.control.World.B;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.trimtab.builder.Specs;
 import dev.trimtab.core.event.Event;
 import dev.trimtab.core.intervention.Intervention;
 import dev.trimtab.core.name.CdnId;
@@ -15,6 +16,7 @@ import dev.trimtab.core.plan.StateWithRelapses;
 import dev.trimtab.core.plan.TargetState;
 import dev.trimtab.core.plan.TargetStates;
 import dev.trimtab.core.port.PlanStore;
+import dev.trimtab.core.port.WriteLanes;
 import dev.trimtab.core.records.Capabilities;
 import dev.trimtab.core.records.Generation;
 import dev.trimtab.core.records.Publication;
@@ -229,5 +231,48 @@ class SteeringLoopTroubleTest {
         bp.put(A, a);
         bp.put(B, b);
         return new Shares(bp);
+    }
+
+    @Test
+    void a_failover_is_more_urgent_than_a_command() {
+        healthy();
+        world.trouble.urgencies.clear();
+        world.interventions()
+                .put(new Intervention.Pin(
+                        "pin",
+                        World.WWW,
+                        Optional.empty(),
+                        shares(3_000, 7_000),
+                        new Intervention.Claim(
+                                "operator", "to see", world.now, world.now.plusSeconds(3), new TreeSet<>())));
+        world.run(Duration.ofSeconds(5));
+        WriteLanes.Urgency ofPin = Collections.min(world.trouble.urgencies);
+
+        world.fail(A, FailureClass.STATUS);
+        world.run(Duration.ofSeconds(5));
+
+        assertThat(Collections.min(world.trouble.urgencies)).isLessThan(ofPin);
+    }
+
+    @Test
+    void a_cache_does_not_warm_up_while_its_first_users_wait_in_the_queue() {
+        world.with(Specs.edge(A).hitRatios(0.9, 0.8));
+        healthy();
+        world.fail(A, FailureClass.STATUS);
+        world.run(Duration.ofSeconds(3));
+
+        world.trouble.providerIsSlow = true;
+        world.repair(A);
+        world.run(Duration.ofMinutes(3));
+
+        int planned = world.view()
+                .publication()
+                .orElseThrow()
+                .plan()
+                .in(RegionId.DEFAULT)
+                .of(A);
+        assertThat(planned).isPositive();
+        assertThat(world.view().targetStates().of(RegionId.DEFAULT, A).cache().at())
+                .isAfter(world.now.minusSeconds(6));
     }
 }

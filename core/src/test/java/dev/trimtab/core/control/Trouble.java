@@ -32,12 +32,20 @@ public final class Trouble implements WriteLanes {
     /** Urgency of the started writes. */
     public final Set<Urgency> urgencies = EnumSet.noneOf(Urgency.class);
 
+    /** Names whose offers were kept for one more round. */
+    final Set<SteeredName> repeated = new TreeSet<>();
+
     private final Map<Event.Type, Runnable> actions = new EnumMap<>(Event.Type.class);
 
     @Override
     public boolean start(ProviderId provider, SteeredName name, Urgency urgency, Runnable write) {
         urgencies.add(urgency);
         return run(providerIsSlow && !quick.contains(provider), write);
+    }
+
+    @Override
+    public void repeat(ProviderId provider, SteeredName name) {
+        repeated.add(name);
     }
 
     @Override

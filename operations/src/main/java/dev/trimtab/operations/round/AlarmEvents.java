@@ -90,7 +90,7 @@ final class AlarmEvents {
         changed.clear();
         failovers.raise(round);
         divergence.retain(round.spec().names().keySet());
-        divergence.raise(round.spec().publish().maxDivergence(), now);
+        divergence.raise(round);
         orphans(round, now);
         expired(interventions, now);
     }

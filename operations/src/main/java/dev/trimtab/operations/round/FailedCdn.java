@@ -184,8 +184,12 @@ final class FailedCdn {
         return run;
     }
 
-    /** Notes a verdict that {@link #concernsUsers}. */
-    void hit(NameView name, Verdict verdict, Instant now) {
+    /**
+     * Notes a verdict that {@link #concernsUsers}.
+     *
+     * @param due since when the name has waited for this decision
+     */
+    void hit(NameView name, Verdict verdict, Instant due, Instant now) {
         RegionId region = verdict.region();
         boolean first = !hits.containsKey(name.spec().name());
         Hit hit = hits.computeIfAbsent(name.spec().name(), absent -> new Hit(before(name, region, cdn)));
@@ -199,8 +203,10 @@ final class FailedCdn {
         operator.ifPresent(by -> approvers.add(by.actor()));
         if (hit.waiting.isEmpty()) {
             boolean unhealthy = verdict.state() == Verdict.State.UNHEALTHY;
+            // A postponed name may have been due before the failure began.
+            Instant noticed = due.isBefore(now) && due.isBefore(run.requestedAt()) ? run.requestedAt() : due;
             // In mode observe, the drain or pin is the first news of a failure that users have had since the verdict.
-            hit.waiting = Optional.of(first && unhealthy && operator.isPresent() ? verdict.since() : now);
+            hit.waiting = Optional.of(first && unhealthy && operator.isPresent() ? verdict.since() : noticed);
             hit.tolerated = first && !unhealthy ? between(verdict.since(), now) : Duration.ZERO;
         }
     }

@@ -60,6 +60,7 @@ public final class FailoverRecorder {
 
     // Only the reading task uses these.
     private final Map<CdnId, FailedCdn> failed = new HashMap<>();
+    private Map<SteeredName, Instant> postponed = Map.of();
     private long fence = -1;
     private Instant observedAt = Instant.EPOCH;
     private Instant storedAt = Instant.EPOCH;
@@ -117,10 +118,15 @@ public final class FailoverRecorder {
                     .forEach((region, byCdn) -> byCdn.forEach((cdn, verdict) -> {
                         if (FailedCdn.concernsUsers(name, verdict)) {
                             failed.computeIfAbsent(cdn, first -> begin(round, name, region, cdn, verdict))
-                                    .hit(name, verdict, now);
+                                    .hit(
+                                            name,
+                                            verdict,
+                                            postponed.getOrDefault(name.spec().name(), now),
+                                            now);
                         }
                     }));
         }
+        postponed = round.postponed();
         if (due(observedAt, OBSERVED_EVERY, now)) {
             observedAt = now;
             observe(round);

@@ -4,6 +4,7 @@ import dev.trimtab.core.event.Event;
 import dev.trimtab.core.name.SteeredName;
 import dev.trimtab.core.port.EventSink;
 import dev.trimtab.core.status.NameView;
+import dev.trimtab.core.status.RoundView;
 import dev.trimtab.core.sync.SyncStatus;
 import dev.trimtab.operations.status.ProviderAcceptance;
 import java.time.Duration;
@@ -52,9 +53,11 @@ final class ProviderDivergence {
         }
     }
 
-    void raise(Duration most, Instant now) {
+    void raise(RoundView round) {
+        Duration most = round.spec().publish().maxDivergence();
+        Instant now = round.at();
         divergence.forEach((name, seen) -> {
-            if (!now.isBefore(seen.since().plus(most)) && reported.add(name)) {
+            if (!round.asOf(name).isBefore(seen.since().plus(most)) && reported.add(name)) {
                 events.accept(Event.of(
                                 Event.Type.PROVIDERS_APART,
                                 now,

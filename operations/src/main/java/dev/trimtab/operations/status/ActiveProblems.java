@@ -223,6 +223,7 @@ public final class ActiveProblems {
     }
 
     private void controlLoop(Instant now) {
+        List<SteeredName> overdue = overdue(now);
         if (stopped(round, now)) {
             found.add(new ProblemBuilder(
                             Type.CONTROL_LOOP_STOPPED,
@@ -236,7 +237,32 @@ public final class ActiveProblems {
                     .since(round.at())
                     .remedy(new Remedy.Runbook("controller-down", Sentence.RESTART_CONTROLLER.text()))
                     .build());
+        } else if (!overdue.isEmpty()) {
+            found.add(new ProblemBuilder(
+                            Type.CONTROLLER,
+                            "busy",
+                            Event.Severity.WARNING,
+                            Sentence.UNCERTAIN.with(
+                                    "cdn",
+                                    Sentence.ANY_CDN.text(),
+                                    "names",
+                                    ProblemBuilder.NAMES,
+                                    "reason",
+                                    Sentence.LOOP_BUSY.text()))
+                    .names(overdue)
+                    .remedy(new Remedy.Runbook("controller"))
+                    .build());
         }
+    }
+
+    /** The names that have waited for their turn for so long that nothing is known about their present. */
+    private List<SteeredName> overdue(Instant now) {
+        Instant oldest = now.minus(ROUND_AGE_MAX);
+        return round.postponed().isEmpty()
+                ? List.of()
+                : round.names().keySet().stream()
+                        .filter(name -> round.asOf(name).isBefore(oldest))
+                        .toList();
     }
 
     /**

@@ -174,7 +174,8 @@ public record BlockedFailover(
             for (Impact impact : impacts.of(name)) {
                 impact.failing().stream()
                         .filter(users -> users.down()
-                                && !round.at().isBefore(users.seenSince().plus(SETTLES)))
+                                && !round.asOf(name.spec().name())
+                                        .isBefore(users.seenSince().plus(SETTLES)))
                         .forEach(users ->
                                 Blockers.of(round, users).ifPresent(blocker -> held.add(new Held(users, blocker))));
             }

@@ -141,6 +141,7 @@ public enum Sentence {
     // ---- 10. The controller cannot steer ----
     NO_FAILOVER("DNS keeps its last answers, and no failover happens"),
     LEADERLESS("{consequence}: no controller leads ({leader})"),
+    LOOP_BUSY("Trimtab is overloaded"),
     LOOP_STOPPED("This controller's control loop stopped {seconds} s ago"),
     NO_CONTROLLER_RUNS(
             "While no controller works, {consequence}. Names at embedded DNS get no answers. See runbook controller-down (docs/runbooks/controller-down.md)"),
@@ -186,7 +187,8 @@ public enum Sentence {
     STOP_WRITER("stop the other writer"),
     CHECK_AGENTS("check the agents and their connection"),
     ADD_VANTAGES("add vantages in {missing} more {networks}, or lower quorum.reporting"),
-    RESTART_CONTROLLER("restart this controller, and read its log"),
+
+    RESTART_CONTROLLER("read its log, then restart"),
 
     // ---- 13. What was decided, for explain ----
     DECIDED("Decision: {decision}"),
