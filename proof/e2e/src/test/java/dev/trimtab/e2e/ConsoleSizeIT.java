@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ConsoleSizeIT {
     private static final int BYTES_MAX = 150_000;
     private static final int TIMES = 21;
+    private static final String INCOMPLETE = "cannot be read now";
 
     @TempDir
     Path folder;
@@ -55,14 +57,14 @@ class ConsoleSizeIT {
             fleet.await("the forecast", () -> get(http, console).contains("If edge-a failed"));
             assertThat(get(http, console + "?search=n9.")).contains("1 of 1");
 
-            measure(http, console, names + " names, quiet");
+            measure(fleet, http, console, names + " names, quiet");
             fleet.vantages().forEach(vantage -> vantage.seesFailing("edge-a"));
             fleet.await("the failover", () -> get(http, console).contains("DNS sends no"));
-            measure(http, console, names + " names, outage");
+            measure(fleet, http, console, names + " names, outage");
         }
     }
 
-    private void measure(HttpClient http, String console, String state) throws Exception {
+    private void measure(SmallFleet fleet, HttpClient http, String console, String state) throws Exception {
         int files = bytes(get(http, console + "console.css")
                 + get(http, console + "console.js")
                 + get(http, console + "icon.svg"));
@@ -71,16 +73,28 @@ class ConsoleSizeIT {
             String html = "";
             for (int i = 0; i < TIMES; i++) {
                 long began = System.nanoTime();
-                html = get(http, console + page);
+                html = complete(fleet, http, console + page);
                 millis[i] = (System.nanoTime() - began) / 1_000_000;
             }
-            assertThat(html).doesNotContain("cannot be read now");
+
             assertThat(bytes(html) + files).isLessThan(BYTES_MAX);
             Arrays.sort(millis);
             System.out.printf(
                     "%s, /console/%s: median %d ms, slowest %d ms, %d KB with all files%n",
                     state, page, millis[TIMES / 2], millis[TIMES - 1], (bytes(html) + files) / 1000);
         }
+    }
+
+    /** On a busy machine, a part of the page may time out. The time of the next attempts then counts, too. */
+    private String complete(SmallFleet fleet, HttpClient http, String url) throws Exception {
+        AtomicReference<String> html = new AtomicReference<>(get(http, url));
+        if (html.get().contains(INCOMPLETE)) {
+            fleet.await("all parts of " + url, () -> {
+                html.set(get(http, url));
+                return !html.get().contains(INCOMPLETE);
+            });
+        }
+        return html.get();
     }
 
     private static int bytes(String text) {
