@@ -79,11 +79,16 @@ record RoundInput(
      * wait for are then wrong.
      */
     boolean sameForAllNames(RoundInput next) {
-        return spec.equals(next.spec)
+        return sameSetup(next)
                 && signals.equals(next.signals)
                 && TestWrites.lost(testWrites).equals(TestWrites.lost(next.testWrites))
+                && gates.equals(next.gates);
+    }
+
+    /** Whether configuration, providers and leader are the same, and the clock did not go back. */
+    private boolean sameSetup(RoundInput next) {
+        return spec.equals(next.spec)
                 && providers.equals(next.providers)
-                && gates.equals(next.gates)
                 && fence().equals(next.fence())
                 && !next.now.isBefore(now);
     }
@@ -93,10 +98,7 @@ record RoundInput(
      * the API expect that one round shows the whole effect of such a change.
      */
     Predicate<NameSpec> mayPostpone(RoundInput before) {
-        boolean same = spec.equals(before.spec)
-                && providers.equals(before.providers)
-                && fence().equals(before.fence())
-                && !now.isBefore(before.now);
+        boolean same = before.sameSetup(this);
         List<Intervention> changed = before.changedInterventions(this);
         return name -> same && (changed.isEmpty() || changed.stream().noneMatch(one -> one.concerns(name.name())));
     }

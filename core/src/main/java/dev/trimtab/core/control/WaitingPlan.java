@@ -35,10 +35,10 @@ final class WaitingPlan {
     /** Plans for a failover, an operator and a relief may wait together, each on top of the one before. */
     private static final int PLANS_MAX = 3;
 
-    /** A write normally begins at once. */
+    /** A plan counts as queued after this time, because its write normally begins at once. */
     private static final Duration QUEUED_AFTER = Duration.ofSeconds(5);
 
-    /** During intermittent errors, a CDN is HEALTHY for shorter times. */
+    /** A CDN must be HEALTHY for this long before its fault counts as over. Intermittent errors have shorter gaps. */
     private static final Duration FAULT_OVER_AFTER = Duration.ofMinutes(1);
 
     private WaitingPlan() {}

@@ -46,7 +46,7 @@ public interface WriteLanes {
 
     /** Order in which writes get capacity. */
     enum Urgency {
-        /** The first attempt to move users off a failing target. Later ones could keep all commands waiting. */
+        /** The first attempt to move users off a failing target. Retries get FAILOVER, so that they cannot starve commands. */
         OUTAGE,
         /** Any other plan that users wait for: it has reserved capacity. */
         FAILOVER,

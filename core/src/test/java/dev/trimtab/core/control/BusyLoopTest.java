@@ -12,14 +12,15 @@ import org.junit.jupiter.api.Test;
 /** A controller that needs longer for the failover of all names than reports stay valid. A round has time for one batch. */
 class BusyLoopTest extends ManyNames {
 
+    /** After a healthy start, edge-a fails for all names. */
     private void outage() {
+        run(Duration.ofSeconds(10));
         timePerVerdict = Duration.ofMillis(750);
         failing = NAMES;
     }
 
     @Test
     void names_take_turns_and_each_is_written_in_its_first() {
-        run(Duration.ofSeconds(10));
         outage();
 
         for (int moved = BATCH; moved <= NAMES; moved += BATCH) {
@@ -33,7 +34,6 @@ class BusyLoopTest extends ManyNames {
 
     @Test
     void names_that_change_in_every_round_do_not_keep_the_others_waiting() {
-        run(Duration.ofSeconds(10));
         outage();
         round();
 
@@ -45,7 +45,6 @@ class BusyLoopTest extends ManyNames {
 
     @Test
     void a_postponed_name_follows_the_report_that_it_missed() {
-        run(Duration.ofSeconds(10));
         outage();
         round();
 
@@ -56,7 +55,6 @@ class BusyLoopTest extends ManyNames {
 
     @Test
     void a_postponed_name_shows_that_its_write_has_ended() {
-        run(Duration.ofSeconds(10));
         outage();
         lanes.providerIsSlow = true;
         round();
@@ -74,7 +72,6 @@ class BusyLoopTest extends ManyNames {
     @Test
     void a_gate_keeps_opening_for_a_postponed_name() {
         gated = true;
-        run(Duration.ofSeconds(10));
         outage();
         withoutTarget = 1;
 
@@ -86,7 +83,6 @@ class BusyLoopTest extends ManyNames {
 
     @Test
     void a_new_freeze_reaches_all_names_in_one_round() {
-        run(Duration.ofSeconds(10));
         outage();
         interventions.add(new Intervention.Freeze(
                 "f", Optional.empty(), Intervention.Freeze.Scope.EVERYTHING, new World().claim()));
@@ -99,7 +95,6 @@ class BusyLoopTest extends ManyNames {
 
     @Test
     void a_postponed_name_keeps_its_waiting_write() {
-        run(Duration.ofSeconds(10));
         outage();
         lanes.providerIsSlow = true;
 
@@ -111,7 +106,6 @@ class BusyLoopTest extends ManyNames {
 
     @Test
     void a_freeze_of_one_name_comes_first_and_does_not_prolong_the_round() {
-        run(Duration.ofSeconds(10));
         outage();
         interventions.add(new Intervention.Freeze(
                 "f", Optional.of(names().getLast()), Intervention.Freeze.Scope.EVERYTHING, new World().claim()));

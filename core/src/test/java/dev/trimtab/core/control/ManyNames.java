@@ -109,14 +109,12 @@ public abstract class ManyNames {
     }
 
     protected void run(Duration time) {
-        ControlLoop running = loop.orElseGet(this::start);
-        loop = Optional.of(running);
+        loop = Optional.of(loop.orElseGet(this::start));
         Instant end = now.plus(time);
         while (now.isBefore(end)) {
             probe();
             for (int quarter = 0; quarter < 4; quarter++) {
-                running.runOnce(now, List.of());
-                now = now.plusMillis(250);
+                roundWithoutReports();
             }
         }
     }

@@ -187,7 +187,6 @@ public enum Sentence {
     STOP_WRITER("stop the other writer"),
     CHECK_AGENTS("check the agents and their connection"),
     ADD_VANTAGES("add vantages in {missing} more {networks}, or lower quorum.reporting"),
-
     RESTART_CONTROLLER("read its log, then restart"),
 
     // ---- 13. What was decided, for explain ----
