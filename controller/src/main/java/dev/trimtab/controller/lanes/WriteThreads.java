@@ -33,7 +33,7 @@ public final class WriteThreads implements WriteLanes, AutoCloseable {
 
     /**
      * Additional threads for failovers, because other writes can occupy all regular ones while they wait for the
-     * provider's rate limit.
+     * provider's rate limit. Never more than the regular ones.
      */
     static final int MORE_FOR_FAILOVERS = 4;
 
@@ -50,6 +50,9 @@ public final class WriteThreads implements WriteLanes, AutoCloseable {
         final ProviderId provider;
         final Set<SteeredName> running = new HashSet<>();
         final Map<Urgency, SequencedMap<SteeredName, Offer>> waiting = new EnumMap<>(Urgency.class);
+        /** The number of parallel writes that the provider accepts now. */
+        int lanes;
+
         /** The running write that has passed the waiting offers. */
         Optional<SteeredName> additional = Optional.empty();
 
@@ -93,15 +96,18 @@ public final class WriteThreads implements WriteLanes, AutoCloseable {
      * gets an additional thread while offers wait.
      */
     @Override
-    public synchronized boolean start(ProviderId provider, SteeredName name, Urgency urgency, Runnable write) {
-        Writes there = writes(provider);
+    public boolean start(ProviderId provider, SteeredName name, Urgency urgency, Runnable write) {
+        return start(withLanes(provider), name, urgency, write);
+    }
+
+    private synchronized boolean start(Writes there, SteeredName name, Urgency urgency, Runnable write) {
         if (there.running.contains(name)) {
             return false;
         }
         if (hasThread(there, urgency)) {
             return begin(there, name, write);
         }
-        if (there.additional.isPresent() || !there.anyWaits() || most.applyAsInt(provider) == 0) {
+        if (there.additional.isPresent() || !there.anyWaits() || there.lanes == 0) {
             return false;
         }
         there.additional = Optional.of(name);
@@ -110,13 +116,16 @@ public final class WriteThreads implements WriteLanes, AutoCloseable {
 
     /** Without waiting offers, a round would start only a few writes, however long it takes with thousands of names. */
     @Override
-    public synchronized void offer(
-            ProviderId provider, SteeredName name, Urgency urgency, BooleanSupplier valid, Runnable write) {
-        Writes there = writes(provider);
+    public void offer(ProviderId provider, SteeredName name, Urgency urgency, BooleanSupplier valid, Runnable write) {
+        offer(withLanes(provider), name, urgency, valid, write);
+    }
+
+    private synchronized void offer(
+            Writes there, SteeredName name, Urgency urgency, BooleanSupplier valid, Runnable write) {
         if (there.running.contains(name)) {
             return;
         }
-        if (hasThread(there, urgency)) {
+        if (!there.anyWaits() && hasThread(there, urgency)) {
             begin(there, name, write);
             return;
         }
@@ -130,6 +139,7 @@ public final class WriteThreads implements WriteLanes, AutoCloseable {
             }
         };
         there.waiting(urgency).put(name, new Offer(ifValid, round));
+        startWaiting(there);
     }
 
     @Override
@@ -158,39 +168,55 @@ public final class WriteThreads implements WriteLanes, AutoCloseable {
         round++;
     }
 
+    /** Call it without the lock. An adapter may wait for one of its own, and before Java 24 that could block all virtual threads. */
+    private Writes withLanes(ProviderId provider) {
+        int lanes = most.applyAsInt(provider);
+        synchronized (this) {
+            Writes there = writes(provider);
+            there.lanes = lanes;
+            return there;
+        }
+    }
+
     private Writes writes(ProviderId provider) {
         return writes.computeIfAbsent(provider, Writes::new);
     }
 
     private boolean hasThread(Writes there, Urgency urgency) {
-        return there.running.size() < limit(most.applyAsInt(there.provider), urgency);
+        return there.running.size() < limit(there.lanes, urgency);
     }
 
     private boolean begin(Writes there, SteeredName name, Runnable write) {
         there.withdraw(name);
         // The lock is held, so the write cannot end before it is noted.
-        return run(write, () -> ended(there, name)) && there.running.add(name);
+        return run(write, () -> ended(withLanes(there.provider), name)) && there.running.add(name);
     }
 
-    /** Starts the most urgent offer. Returns whether there was none to start. */
+    /** Returns whether no offer follows. */
     private synchronized boolean ended(Writes there, SteeredName name) {
         there.running.remove(name);
         there.additional = there.additional.filter(other -> !other.equals(name));
+        return !startWaiting(there);
+    }
+
+    /** Gives the free threads to the most urgent offers. Their number changes with the provider's rate limit. Returns whether any started. */
+    private boolean startWaiting(Writes there) {
+        boolean started = false;
         for (Urgency urgency : Urgency.values()) {
-            Map.Entry<SteeredName, Offer> first = there.waiting(urgency).firstEntry();
-            if (first != null && hasThread(there, urgency)) {
-                return !begin(there, first.getKey(), first.getValue().write());
+            while (!there.waiting(urgency).isEmpty() && hasThread(there, urgency)) {
+                Map.Entry<SteeredName, Offer> first = there.waiting(urgency).firstEntry();
+                started |= begin(there, first.getKey(), first.getValue().write());
             }
         }
-        return true;
+        return started;
     }
 
     /** The number of threads for writes of this urgency; none for a provider that was removed. */
     private static int limit(int lanes, Urgency urgency) {
         return switch (urgency) {
-            case OUTAGE, FAILOVER -> lanes == 0 ? 0 : lanes + MORE_FOR_FAILOVERS;
+            case OUTAGE, FAILOVER -> lanes + Math.min(lanes, MORE_FOR_FAILOVERS);
             case NEWS -> lanes;
-            case ROUTINE -> lanes - RESERVED_FOR_CHANGES;
+            case ROUTINE -> Math.max(Math.min(lanes, 1), lanes - RESERVED_FOR_CHANGES);
         };
     }
 

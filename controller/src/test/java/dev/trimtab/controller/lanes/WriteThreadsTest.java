@@ -8,9 +8,11 @@ import dev.trimtab.core.name.ProviderId;
 import dev.trimtab.core.name.SteeredName;
 import dev.trimtab.core.port.WriteLanes.Urgency;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiConsumer;
 import org.junit.jupiter.api.Test;
 
 /** The limits of parallel writes for each urgency, and the order of those that wait. */
@@ -185,6 +187,28 @@ class WriteThreadsTest {
             await().until(() -> ended.get() == 2);
             assertThat(lanes.ask(ORIGIN, this::awaitEnd)).isTrue();
         }
+    }
+
+    @Test
+    void when_a_provider_accepts_more_names_the_most_urgent_offer_gets_the_thread() {
+        AtomicInteger accepted = new AtomicInteger();
+        CompletableFuture<Boolean> end = new CompletableFuture<>();
+        List<String> begun = new CopyOnWriteArrayList<>();
+        ProviderId provider = new ProviderId("limited");
+        try (WriteThreads limited = new WriteThreads(any -> accepted.get(), () -> {})) {
+            BiConsumer<String, Urgency> offer = (label, urgency) ->
+                    limited.offer(provider, SteeredName.of(label + ".example.com"), urgency, () -> true, () -> {
+                        begun.add(label);
+                        end.join();
+                    });
+            List.of("a", "b", "c").forEach(label -> offer.accept(label, Urgency.OUTAGE));
+            accepted.set(1);
+            offer.accept("drain", Urgency.FAILOVER);
+            limited.withdrawAll();
+            end.complete(true);
+        }
+
+        assertThat(begun).containsExactlyInAnyOrder("a", "b");
     }
 
     private void awaitEnd() {

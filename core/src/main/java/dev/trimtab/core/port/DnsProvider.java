@@ -30,7 +30,7 @@ public interface DnsProvider extends AutoCloseable {
 
     /**
      * How many names may be processed in parallel: few by default, more where one call of the service covers many
-     * names.
+     * names. At least one. The number may fall while a rate limit is used up, so that names wait before their time limit begins.
      */
     default int lanes() {
         return 8;
@@ -45,8 +45,8 @@ public interface DnsProvider extends AutoCloseable {
     }
 
     /**
-     * Reads the TXT records of these names where {@link #apply} writes, whatever name servers can be reached. Names
-     * outside of the zone have none. A service that cannot hold TXT records has none either.
+     * Reads the hold records with these names where {@link #apply} writes, whatever name servers can be reached. Names
+     * outside of the zone have none. A service that cannot hold TXT records has none either. See also {@link TextsRead#SHARED_FOR}.
      */
     TextsRead texts(List<SteeredName> owners, Priority priority, Duration timeout);
 

@@ -2,11 +2,21 @@ package dev.trimtab.core.records;
 
 import dev.trimtab.core.name.ImmutableMaps;
 import dev.trimtab.core.name.SteeredName;
+import java.time.Duration;
 import java.util.List;
 import java.util.SortedMap;
 
 /** Result of reading TXT records at a provider. A failed read never means that there are none. */
 public sealed interface TextsRead {
+    /** The first label of a hold record. */
+    String HOLD_LABEL = "_trimtab-hold.";
+
+    /**
+     * An adapter may give failovers their hold records from an answer of this age; Azure DNS uses its lists for longer. With many
+     * names, reads of their own would run out of time, and the failovers would then ignore the records.
+     */
+    Duration SHARED_FOR = Duration.ofSeconds(5);
+
     SortedMap<SteeredName, List<String>> byOwner();
 
     /** @param byOwner the texts at each name that has any */

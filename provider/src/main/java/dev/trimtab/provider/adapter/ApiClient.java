@@ -82,7 +82,7 @@ public record ApiClient<K extends Secret, T>(
     /** @param sending called just before the request is sent: the answer is at least as new */
     public Result<T> send(Call call, CallContext context, Runnable sending) {
         return keys.read().then(key -> {
-            Optional<ApiFailure> limit = limit(call, context);
+            Optional<ApiFailure> limit = limit(call, context.beforeAnswer());
             if (limit.isPresent()) {
                 return new Result.Failure<>(limit.get());
             }

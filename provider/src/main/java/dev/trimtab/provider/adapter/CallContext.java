@@ -10,6 +10,9 @@ import java.util.function.Supplier;
  * @param priority read again while a call waits, because a failover may have joined it
  */
 public record CallContext(Supplier<Priority> priority, Deadline deadline) {
+    /** Most answers arrive within this time. */
+    private static final Duration ANSWER_TIME = Duration.ofMillis(500);
+
     public static CallContext of(Supplier<Priority> priority, Duration timeout) {
         return new CallContext(priority, Deadline.in(timeout));
     }
@@ -34,5 +37,11 @@ public record CallContext(Supplier<Priority> priority, Deadline deadline) {
 
     public CallContext threeQuarters() {
         return of(priority, left().multipliedBy(3).dividedBy(4));
+    }
+
+    /** The time in which a call may wait for a rate limit. One that is sent later would cost a token and end without an answer. */
+    CallContext beforeAnswer() {
+        long answer = Math.clamp(left().toNanos() / 4, 0, ANSWER_TIME.toNanos());
+        return new CallContext(priority, new Deadline(deadline.nanos() - answer));
     }
 }

@@ -63,7 +63,7 @@ public abstract class ServiceAdapter implements DnsProvider {
     }
 
     @Override
-    public final int lanes() {
+    public int lanes() {
         return lanes;
     }
 

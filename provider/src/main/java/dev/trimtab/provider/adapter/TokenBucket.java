@@ -2,7 +2,9 @@ package dev.trimtab.provider.adapter;
 
 import dev.trimtab.core.port.Priority;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
@@ -15,19 +17,26 @@ import java.util.function.Supplier;
  * before other waiting calls. Thread-safe.
  */
 public class TokenBucket {
-    /** How often a waiting call checks whether it has become a failover. */
+    /** How often a waiting call checks whether it has become a failover, or the limit has changed. */
     private static final Duration CHECK_EVERY = Duration.ofMillis(50);
 
     private final LongSupplier nanos;
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition changed = lock.newCondition();
+    private final Map<Thread, Call> waiting = new ConcurrentHashMap<>();
     private int size;
     private int reserved;
     private long stepNanos;
-    private int failovers;
     private long lastNow;
     /** When all tokens will be available again. Each token moves this time by one step. */
     private long full;
+
+    private record Call(Priority priority, Deadline deadline) {
+        /** The call with less time goes first, such as the read of a hold record. If chance decided, some would run out of time. */
+        boolean follows(Call other) {
+            return priority == other.priority && deadline.nanos() - other.deadline.nanos() > 0;
+        }
+    }
 
     /**
      * @param reserved tokens that only failovers may take
@@ -67,42 +76,42 @@ public class TokenBucket {
         try {
             return step.applyAsLong(now());
         } finally {
-            changed.signalAll();
             lock.unlock();
         }
     }
 
     /**
-     * Takes a token, and waits for it if necessary. When that takes longer than {@code most}, returns the time until the
-     * next token instead, without waiting if possible.
+     * Takes a token, and waits for it if necessary. When that takes longer than {@code most}, returns the time until its
+     * turn instead, without waiting if possible.
      *
      * @param priority read again while waiting, because a failover may have joined the same call
      */
     public final Optional<Duration> take(Supplier<Priority> priority, Duration most) {
         Deadline deadline = Deadline.in(most);
-        boolean failover = false;
+        Thread caller = Thread.currentThread();
         lock.lock();
         try {
             while (true) {
-                if (!failover && priority.get() == Priority.FAILOVER) {
-                    failover = true;
-                    failovers++;
-                }
-                long wait = waitNanos(failover ? Priority.FAILOVER : Priority.ORDINARY, now());
-                if (wait <= 0) {
+                Call call = new Call(priority.get(), deadline);
+                waiting.put(caller, call);
+                long nextToken = waitNanos(call.priority(), now());
+                long ownTurn = nextToken
+                        + waiting.values().stream().filter(call::follows).count() * stepNanos;
+                if (ownTurn <= 0) {
                     full += stepNanos;
                     return Optional.empty();
                 }
-                if (wait > deadline.left().toNanos()) {
-                    return Optional.of(Duration.ofNanos(wait));
+                // Calls that are ahead may still give up.
+                if (Math.max(0, nextToken) > deadline.left().toNanos()) {
+                    return Optional.of(Duration.ofNanos(ownTurn));
                 }
-                changed.await(Math.min(wait, CHECK_EVERY.toNanos()), TimeUnit.NANOSECONDS);
+                changed.await(Math.min(ownTurn, CHECK_EVERY.toNanos()), TimeUnit.NANOSECONDS);
             }
         } catch (InterruptedException ending) {
-            Thread.currentThread().interrupt();
+            caller.interrupt();
             return Optional.of(CHECK_EVERY);
         } finally {
-            failovers -= failover ? 1 : 0;
+            waiting.remove(caller);
             changed.signalAll();
             lock.unlock();
         }
@@ -112,7 +121,9 @@ public class TokenBucket {
     final long waitNanos(Priority priority, long now) {
         long wait = full - now - (size - reserved(priority) - 1L) * stepNanos;
         // The next token is reserved for the waiting failover.
-        return priority == Priority.ORDINARY && failovers > 0 ? Math.max(wait, stepNanos) : wait;
+        boolean yields = priority == Priority.ORDINARY
+                && waiting.values().stream().anyMatch(call -> call.priority() == Priority.FAILOVER);
+        return yields ? Math.max(wait, stepNanos) : wait;
     }
 
     private int reserved(Priority priority) {

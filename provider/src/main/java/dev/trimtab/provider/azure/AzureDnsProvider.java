@@ -8,6 +8,7 @@ import dev.trimtab.core.records.Change;
 import dev.trimtab.core.records.RecordSet;
 import dev.trimtab.core.records.Snapshot;
 import dev.trimtab.core.records.TestRecord;
+import dev.trimtab.core.records.TextsRead;
 import dev.trimtab.core.records.WeightedAnswer;
 import dev.trimtab.core.records.WriteResult;
 import dev.trimtab.core.records.ZoneUsage;
@@ -114,7 +115,7 @@ public final class AzureDnsProvider extends ServiceAdapter {
     /** Reads all record sets of a name that matter here. */
     private Result<List<ObjectNode>> sets(String relative, CallContext context) {
         List<ObjectNode> found = new ArrayList<>();
-        for (String type : TYPES) {
+        for (String type : (relative + ".").startsWith(TextsRead.HOLD_LABEL) ? List.of("TXT") : TYPES) {
             if (found.stream()
                     .anyMatch(set -> AzureRecordSet.typeOf(set).equals("CNAME")
                             || (type.equals("TXT")
@@ -159,7 +160,7 @@ public final class AzureDnsProvider extends ServiceAdapter {
 
     @Override
     protected Result<List<String>> texts(SteeredName owner, CallContext context) {
-        return cache.lookUp(relative(owner), context)
+        return cache.lookUpHold(relative(owner), context)
                 .map(found -> found.stream()
                         .flatMap(set -> AzureRecordSet.of(set).stream())
                         .filter(set -> set.type().equals("TXT"))

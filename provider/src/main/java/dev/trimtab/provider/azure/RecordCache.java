@@ -1,6 +1,7 @@
 package dev.trimtab.provider.azure;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.trimtab.core.port.Priority;
 import dev.trimtab.provider.adapter.CallContext;
 import dev.trimtab.provider.batch.SharedWork;
 import dev.trimtab.result.ApiFailure;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
 
 /**
@@ -25,6 +27,9 @@ final class RecordCache {
     /** A read within this time after a write verifies that write. */
     private static final Duration READ_BACK_WITHIN = Duration.ofSeconds(10);
 
+    /** See {@link #lookUpHold}. */
+    private static final Duration RENEWED_WITHIN = Duration.ofSeconds(15);
+
     private static final ApiFailure LATE =
             ApiFailure.rateLimited(AzureQuota.PAUSE, "not read: listing all records takes longer than the time limit");
 
@@ -34,10 +39,12 @@ final class RecordCache {
     private final Duration listMaxAge;
 
     private final Map<String, LastWrite> lastWrites = new HashMap<>();
+    private final Map<String, SingleRead> holdsReadAlone = new ConcurrentHashMap<>();
     private final MinuteLimit singleReads;
     private final SharedWork listing = new SharedWork();
 
     private Optional<ObjectList> latestList = Optional.empty();
+    private volatile Optional<ObjectList> lastComplete = Optional.empty();
 
     /** @param next link to the next page; empty on the last one */
     record Page(List<ObjectNode> objects, Optional<String> next) {}
@@ -46,6 +53,8 @@ final class RecordCache {
     private record LastWrite(Instant at, Optional<List<ObjectNode>> held) {
         static final LastWrite NONE = new LastWrite(Instant.MIN, Optional.empty());
     }
+
+    private record SingleRead(Instant at, List<ObjectNode> objects) {}
 
     /** The list of all objects, as far as it was read. */
     private static final class ObjectList {
@@ -87,11 +96,44 @@ final class RecordCache {
         if (singleReads.count(context.priority().get(), now).isEmpty()) {
             return single.apply(name, context);
         }
-        return listing.run(context, shared -> completeList(now, shared))
-                .orElseGet(() -> new Result.Failure<>(LATE))
+        return list(now, context)
                 .then(all -> writtenSince(name, all.started)
                         ? single.apply(name, context)
                         : Result.of(List.copyOf(all.objects.getOrDefault(name, List.of()))));
+    }
+
+    /** A failover cannot wait for the next list. The one that has just expired is better than ignoring the hold record. */
+    Result<List<ObjectNode>> lookUpHold(String name, CallContext context) {
+        Instant now = clock.instant();
+        Result<List<ObjectNode>> found =
+                singleReads.count(context.priority().get(), now).isEmpty()
+                        ? single.apply(name, context).map(objects -> {
+                            holdsReadAlone.put(name, new SingleRead(now, objects));
+                            return objects;
+                        })
+                        : list(now, context).map(all -> newestHold(name, all));
+        boolean noTime = context.priority().get() == Priority.FAILOVER
+                && found.failure()
+                        .filter(why -> why.is(ApiFailure.Kind.RATE_LIMITED))
+                        .isPresent();
+        return lastComplete
+                .filter(last -> noTime
+                        && last.started.plus(listMaxAge).plus(RENEWED_WITHIN).isAfter(clock.instant()))
+                .map(last -> Result.of(newestHold(name, last)))
+                .orElse(found);
+    }
+
+    /** An older list must not hide a hold record that was found since. */
+    private List<ObjectNode> newestHold(String name, ObjectList all) {
+        SingleRead read = holdsReadAlone.get(name);
+        return List.copyOf(
+                read != null && !read.at().isBefore(all.started)
+                        ? read.objects()
+                        : all.objects.getOrDefault(name, List.of()));
+    }
+
+    private Result<ObjectList> list(Instant asked, CallContext context) {
+        return listing.run(context, shared -> completeList(asked, shared)).orElseGet(() -> new Result.Failure<>(LATE));
     }
 
     /** A write of this name was accepted; {@code held} is the new state from its answer. */
@@ -138,6 +180,7 @@ final class RecordCache {
                 }
             }
         }
+        lastComplete = Optional.of(all);
         return Result.of(all);
     }
 }

@@ -32,7 +32,7 @@ import java.util.stream.Stream;
 final class ResourceGroup {
 
     /** Names that are written in parallel: as many as can be written within the time limit of the first. */
-    static final int LANES = 24;
+    static final int LANES = 16;
 
     private static final String NETWORK = "/providers/Microsoft.Network/";
     private static final Pattern ZONE_ID = Pattern.compile(

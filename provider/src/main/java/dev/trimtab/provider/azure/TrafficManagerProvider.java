@@ -57,9 +57,9 @@ public final class TrafficManagerProvider extends ServiceAdapter {
 
     /**
      * Names that are read one by one in a minute. The service allows 250 reads at once, refilled by 25 per second;
-     * further names share lists.
+     * further names share lists, which leaves more of our calls per second to writes.
      */
-    private static final int ALONE_PER_MINUTE = 240;
+    private static final int ALONE_PER_MINUTE = 120;
 
     /** Error codes of a missing profile. A missing group or subscription has others. */
     private static final Set<String> ABSENT = Set.of("ResourceNotFound", "NotFound");

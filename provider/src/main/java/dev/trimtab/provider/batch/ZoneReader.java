@@ -1,9 +1,13 @@
 package dev.trimtab.provider.batch;
 
+import dev.trimtab.core.port.Priority;
+import dev.trimtab.core.records.TextsRead;
 import dev.trimtab.provider.adapter.ApiClient;
 import dev.trimtab.provider.adapter.CallContext;
+import dev.trimtab.provider.adapter.Deadline;
 import dev.trimtab.provider.batch.RequestBatcher.PendingRequest;
 import dev.trimtab.result.Result;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -24,6 +28,11 @@ public abstract class ZoneReader<R> {
 
     /** Calls that the last complete list needed. */
     private volatile int listCalls = 1;
+
+    private volatile Holds<R> listedHolds = new Holds<>(Map.of(), Deadline.in(Duration.ZERO));
+
+    /** The hold records in the last complete list. */
+    private record Holds<R>(Map<String, List<R>> byOwner, Deadline shared) {}
 
     /** All records of a zone, and how many calls were needed to read them. */
     public record Listing<R>(List<R> records, int calls) {}
@@ -52,6 +61,15 @@ public abstract class ZoneReader<R> {
                 .toList();
     }
 
+    /** Reads the records at the name of a hold record. A failover takes them from a list that was just read. */
+    public final Result<List<R>> atHold(String owner, CallContext context) {
+        Holds<R> listed = listedHolds;
+        return context.priority().get() == Priority.FAILOVER
+                        && listed.shared().left().isPositive()
+                ? Result.of(listed.byOwner().getOrDefault(owner, List.of()))
+                : atEach(List.of(List.of(owner)), context).get(0);
+    }
+
     private void process(List<PendingRequest<List<String>, Result<List<R>>>> asking) {
         if (!acquireTurn(batcher.common(asking))) {
             asking.forEach(one -> one.answer(ApiClient.noTime()));
@@ -76,6 +94,11 @@ public abstract class ZoneReader<R> {
             case Result.Failure<Listing<R>> failed -> waiting.forEach(one -> one.answer(failed.map(Listing::records)));
             case Result.Success(Listing<R>(List<R> records, int calls)) -> {
                 listCalls = calls;
+                listedHolds = new Holds<>(
+                        records.stream()
+                                .filter(record -> owner(record).startsWith(TextsRead.HOLD_LABEL))
+                                .collect(Collectors.groupingBy(this::owner)),
+                        Deadline.in(TextsRead.SHARED_FOR));
                 answer(waiting, records);
             }
         }

@@ -63,8 +63,7 @@ final class ZoneRecords extends ZoneReader<DnsRecord> {
 
     /** The texts of the TXT records at a name. */
     Result<List<String>> texts(String name, CallContext context) {
-        return atEach(List.of(List.of(name)), context)
-                .get(0)
+        return atHold(name, context)
                 .map(found -> found.stream()
                         .filter(record -> record.type().equals("TXT"))
                         .map(record -> RecordValue.text(record.content()))

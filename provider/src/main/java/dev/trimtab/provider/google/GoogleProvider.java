@@ -100,7 +100,7 @@ public final class GoogleProvider extends ServiceAdapter {
 
     @Override
     protected Result<List<String>> texts(SteeredName owner, CallContext context) {
-        return zone.at(List.of(owner.value()), context)
+        return zone.atHold(owner.value(), context)
                 .map(found -> found.stream()
                         .filter(set -> set.type().equals("TXT"))
                         .flatMap(set -> Json.texts(set.json().path("rrdatas")).stream())

@@ -36,16 +36,17 @@ import java.util.stream.Stream;
 
 /**
  * IBM NS1 Connect: one record per name. Its answers have weights, and its metadata contains the ownership mark, so that
- * one call replaces both. The API has no conditional write, so a concurrent change is found when the record is read
- * back.
+ * one call replaces both. The API has no conditional write, so a concurrent change is found by the next read of the
+ * record, which may follow only after a failover of many names.
  */
 public final class Ns1Provider extends ServiceAdapter {
     public static final Capabilities CAPABILITIES = capabilities(FilterChain.STICKY);
 
-    /** Names that are written in parallel. Each call waits for its own rate limit token; failovers get theirs first. */
-    private static final int LANES = 50;
+    /** At most so many names are written in parallel. Each call waits for its own rate limit token; failovers get theirs first. */
+    private static final int LANES = 20;
 
     private final ApiClient<ApiKey, Page> api;
+    private final Ns1RateLimits tokens;
     private final Ns1ZoneReader reader;
     private final Ns1SteeredRecords records;
 
@@ -63,7 +64,7 @@ public final class Ns1Provider extends ServiceAdapter {
 
     private Ns1Provider(AdapterDefinition definition, AdapterEnvironment environment, FilterChain draw) {
         super(definition.spec(), capabilities(draw), LANES, Optional.of(environment.http()));
-        Ns1RateLimits tokens = new Ns1RateLimits(environment.clock());
+        this.tokens = new Ns1RateLimits(environment.clock());
         this.api = new ApiClient<>(
                 http(),
                 new Ns1Api(definition.endpoint(), tokens),
@@ -77,6 +78,12 @@ public final class Ns1Provider extends ServiceAdapter {
     private static Capabilities capabilities(FilterChain draw) {
         return new Capabilities(
                 Capabilities.Weights.EXACT, 10_000, Capabilities.CompareAndSet.NONE, draw == FilterChain.STICKY, true);
+    }
+
+    /** More names would spend reads, and then run out of time before their write. */
+    @Override
+    public int lanes() {
+        return Math.clamp(tokens.failoversLeft(), 1, LANES);
     }
 
     // ---- reading ----
@@ -201,9 +208,16 @@ public final class Ns1Provider extends ServiceAdapter {
 
     private WriteResult write(SteeredName name, Step step, CallContext context) {
         return api.send(call(name, step), context)
-                .then(page -> step.call() == Call.REMOVE || Ns1ZoneReader.is(page.json(), name, step.type())
-                        ? Result.of(page)
-                        : Result.failed(Kind.UNEXPECTED, "the answer does not match the request"))
+                .then(page -> {
+                    if (step.call() == Call.REMOVE) {
+                        return Result.of(page);
+                    }
+                    if (!Ns1ZoneReader.is(page.json(), name, step.type())) {
+                        return Result.failed(Kind.UNEXPECTED, "the answer does not match the request");
+                    }
+                    reader.written(name, step.type(), page);
+                    return Result.of(page);
+                })
                 .written();
     }
 

@@ -23,6 +23,9 @@ import java.util.function.Supplier;
  * The headers include what other users of the account have spent.
  */
 final class Ns1RateLimits implements ApiClient.Quota {
+    /** A failover reads its record twice, its hold record, and that of the zone. */
+    private static final int READS_PER_NAME = 4;
+
     /** Kinds of calls with separate buckets. The numbers apply until the first answer. */
     enum Call {
         LIST("GET", 900, 300),
@@ -63,6 +66,10 @@ final class Ns1RateLimits implements ApiClient.Quota {
         Bucket(Call call, LongSupplier nanos) {
             super(call.calls, call.calls / 2, Duration.ofSeconds(call.seconds).dividedBy(call.calls), nanos);
             this.size = call.calls;
+        }
+
+        boolean reserveInUse() {
+            return free(Priority.FAILOVER) < size / 2;
         }
 
         void ended(Http.Answer answer, boolean idle) {
@@ -124,6 +131,20 @@ final class Ns1RateLimits implements ApiClient.Quota {
     /** Time until the next token, by the last known limits. */
     Duration timeToNextToken(Call call) {
         return bucket(call).step();
+    }
+
+    /** How many names can fail over without waiting; no limit while the reserve for failovers is untouched. */
+    int failoversLeft() {
+        Bucket reads = bucket(Call.READ);
+        Bucket updates = bucket(Call.UPDATE);
+        return reads.reserveInUse() || updates.reserveInUse()
+                ? Math.min(updates.free(Priority.FAILOVER), reads.free(Priority.FAILOVER) / READS_PER_NAME)
+                : Integer.MAX_VALUE;
+    }
+
+    /** Whether failovers of many names have begun to spend their reserve of reads. */
+    boolean readReserveInUse() {
+        return bucket(Call.READ).reserveInUse();
     }
 
     /** Whether an ordinary read may be made at once. */

@@ -7,6 +7,7 @@ import dev.trimtab.cache.Caches;
 import dev.trimtab.core.name.SteeredName;
 import dev.trimtab.core.port.Priority;
 import dev.trimtab.core.records.Adoption;
+import dev.trimtab.core.records.TextsRead;
 import dev.trimtab.provider.adapter.ApiClient;
 import dev.trimtab.provider.adapter.CallContext;
 import dev.trimtab.provider.adapter.Json;
@@ -55,6 +56,12 @@ final class Ns1ZoneReader {
     private final Cache<String, CachedRecord> cache;
     private final Map<SteeredName, Instant> writtenAt = new ConcurrentHashMap<>();
 
+    /**
+     * Answers to writes and to reads of hold records, by path. While many names fail over, they verify a write and serve the names
+     * that share a hold record. Otherwise reads would limit the speed, and not writes.
+     */
+    private final Cache<String, Result<Page>> justAnswered;
+
     /** A cached record, with its entry in the zone's list at that time. */
     private record CachedRecord(Entry entry, Ns1Record record, Instant at) {}
 
@@ -69,6 +76,8 @@ final class Ns1ZoneReader {
         this.clock = clock;
         this.index = new ZoneIndex(zone, api);
         this.cache = Caches.create("ns1-records", RECORDS_MAX, Expiry.writing((path, record) -> CACHED_MAX), clock);
+        this.justAnswered =
+                Caches.create("ns1-records", RECORDS_MAX, Expiry.writing((path, page) -> TextsRead.SHARED_FOR), clock);
     }
 
     String path(SteeredName name, String type) {
@@ -116,7 +125,10 @@ final class Ns1ZoneReader {
 
     private Result<Ns1Record> fetch(SteeredName name, Entry entry, CallContext context) {
         String path = path(name, entry.type());
-        return api.send(ApiClient.Call.get(path), context).then(page -> {
+        // The answer to a write serves only the first read after it.
+        Result<Page> answer = Optional.ofNullable(justAnswered.asMap().remove(path))
+                .orElseGet(() -> api.send(ApiClient.Call.get(path), context));
+        return answer.then(page -> {
             if (!is(page.json(), name, entry.type())) {
                 return Result.failed(Kind.UNEXPECTED, api + " sent an answer that is not " + name + " " + entry.type());
             }
@@ -141,7 +153,7 @@ final class Ns1ZoneReader {
     }
 
     private Result<List<String>> text(SteeredName name, CallContext context) {
-        Result<Page> answer = api.send(ApiClient.Call.get(path(name, "TXT")), context);
+        Result<Page> answer = shared(path(name, "TXT"), context);
         return answer.failure().filter(Ns1Api::noSuchRecord).isPresent()
                 ? Result.of(List.of())
                 : answer.then(page -> is(page.json(), name, "TXT")
@@ -149,6 +161,28 @@ final class Ns1ZoneReader {
                                 .map(one -> RecordValue.text(String.join("", Json.texts(one.path("answer")))))
                                 .toList())
                         : Result.failed(Kind.UNEXPECTED, api + " sent an answer that is not " + name + " TXT"));
+    }
+
+    private Result<Page> shared(String path, CallContext context) {
+        Result<Page> answer = justAnswered.getIfPresent(path);
+        if (answer == null || context.priority().get() != Priority.FAILOVER) {
+            answer = api.send(ApiClient.Call.get(path), context);
+            if (answer.failure().map(Ns1Api::noSuchRecord).orElse(true)) {
+                keep(path, answer);
+            }
+        }
+        return answer;
+    }
+
+    /** The service has accepted a write, and has answered with the record. */
+    void written(SteeredName name, String type, Page record) {
+        keep(path(name, type), Result.of(record));
+    }
+
+    private void keep(String path, Result<Page> answer) {
+        if (tokens.readReserveInUse()) {
+            justAnswered.put(path, answer);
+        }
     }
 
     /** Marks of other tools are relevant only when the answers are not ours. */
@@ -203,6 +237,9 @@ final class Ns1ZoneReader {
 
     /** Drops the name from the cache, so that the next read uses the service. */
     void forget(SteeredName name) {
-        Ns1Record.STEERED_TYPES.forEach(type -> cache.invalidate(path(name, type)));
+        for (String type : Ns1Record.STEERED_TYPES) {
+            cache.invalidate(path(name, type));
+            justAnswered.invalidate(path(name, type));
+        }
     }
 }

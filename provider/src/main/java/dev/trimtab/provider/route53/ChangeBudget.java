@@ -40,6 +40,13 @@ final class ChangeBudget extends TokenBucket {
         return budget;
     }
 
+    /** Once failovers have spent most of their reserve, more names than the changes of a second would only run out of time. */
+    int namesAtOnce() {
+        return free(Priority.FAILOVER) < RESERVED / 2
+                ? Math.toIntExact(Duration.ofSeconds(1).dividedBy(step()))
+                : Integer.MAX_VALUE;
+    }
+
     /** Time until this many changes may be sent. */
     Duration wait(int changes, Priority priority) {
         return step().multipliedBy(Math.max(0, changes - free(priority)));

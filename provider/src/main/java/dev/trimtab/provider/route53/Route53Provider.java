@@ -72,6 +72,7 @@ public final class Route53Provider extends ServiceAdapter {
     private final HostedZone zone;
     private final Route53SteeredRecords records;
     private final Changes changes;
+    private final ChangeBudget budget;
     private final Route53ZoneWriter writer;
 
     /**
@@ -97,8 +98,13 @@ public final class Route53Provider extends ServiceAdapter {
         this.records = new Route53SteeredRecords(zone(), zone::id, definition.regions());
         this.changes = new Changes(zone, clock);
         int changesPerSecond = ProviderSettings.number(spec, "changesPerSecond");
-        this.writer =
-                new Route53ZoneWriter(zone, clock, changes, ChangeBudget.of(environment.budget(), changesPerSecond));
+        this.budget = ChangeBudget.of(environment.budget(), changesPerSecond);
+        this.writer = new Route53ZoneWriter(zone, clock, changes, budget);
+    }
+
+    @Override
+    public int lanes() {
+        return Math.min(LANES, budget.namesAtOnce());
     }
 
     // ---- reading ----
@@ -122,7 +128,7 @@ public final class Route53Provider extends ServiceAdapter {
 
     @Override
     protected Result<List<String>> texts(SteeredName owner, CallContext context) {
-        return writer.at(owner.value(), context)
+        return writer.atHold(owner.value(), context)
                 .map(found -> found.stream()
                         .filter(record -> record.type().equals("TXT"))
                         .flatMap(record -> record.values().stream())

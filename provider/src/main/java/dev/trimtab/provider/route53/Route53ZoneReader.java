@@ -1,7 +1,10 @@
 package dev.trimtab.provider.route53;
 
+import dev.trimtab.core.port.Priority;
+import dev.trimtab.core.records.TextsRead;
 import dev.trimtab.provider.adapter.ApiClient;
 import dev.trimtab.provider.adapter.CallContext;
+import dev.trimtab.provider.adapter.Deadline;
 import dev.trimtab.provider.adapter.NameRecords;
 import dev.trimtab.provider.batch.RequestBatcher;
 import dev.trimtab.provider.batch.RequestBatcher.PendingRequest;
@@ -11,8 +14,12 @@ import dev.trimtab.result.ApiFailure;
 import dev.trimtab.result.ApiFailure.Kind;
 import dev.trimtab.result.Result;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentLinkedDeque;
 
 /**
  * Reads names of a zone. Neighboring names share a call: each page of the service's list serves everyone who waits for
@@ -30,6 +37,24 @@ final class Route53ZoneReader {
 
     private final HostedZone zone;
     private final RequestBatcher<Search, Result<Search>> batcher = new RequestBatcher<>(this::page);
+
+    /** The pages that were last read for several names, the newest first. */
+    private final Deque<SharedPage> sharedPages = new ConcurrentLinkedDeque<>();
+
+    private record SharedPage(Position from, Page page, Deadline until) {
+        boolean expired() {
+            return !until.left().isPositive();
+        }
+
+        boolean covers(Search search) {
+            return search.seesAllOn(from)
+                    && page.next()
+                            .filter(next -> next.order()
+                                            .compareTo(search.ranges.getLast().to())
+                                    < 0)
+                            .isEmpty();
+        }
+    }
 
     /**
      * A part of the zone's list: one name, or a name with all names below it.
@@ -94,15 +119,36 @@ final class Route53ZoneReader {
                 .map(search -> search.found);
     }
 
+    /** Reads the records at the name of a hold record. A failover takes them from a page that was just read. */
+    Result<List<ZoneRecord>> atHold(String name, CallContext context) {
+        Range range = new Range(name, Character.MIN_VALUE);
+        Search search = new Search(name, range);
+        return sharedPages.stream()
+                .filter(shared ->
+                        context.priority().get() == Priority.FAILOVER && !shared.expired() && shared.covers(search))
+                .findFirst()
+                .map(shared -> Result.of(shared.page().records().getOrDefault(range.from(), List.of())))
+                .orElseGet(() -> at(name, context));
+    }
+
     /** Reads the next page for the most urgent request, and uses it for all others too. */
     private void page(List<PendingRequest<Search, Result<Search>>> waiting) {
-        PendingRequest<Search, Result<Search>> first =
-                RequestBatcher.mostUrgent(waiting).get(0);
+        // A failover has less time for its hold records than the reads that arrived before.
+        PendingRequest<Search, Result<Search>> first = Collections.min(
+                RequestBatcher.mostUrgent(waiting),
+                Comparator.comparing(one -> one.priority() != Priority.FAILOVER
+                        || !one.request().name.startsWith(TextsRead.HOLD_LABEL)));
         Position from = first.request().next();
         int size = waiting.size() == 1 && first.request().pages == 0 ? PAGE_OF_ONE : PAGE_MAX;
-        switch (zone.list(from, size, CallContext.of(batcher::highestPriority, first.left()))) {
+        switch (zone.list(from, size, batcher.common(waiting))) {
             case Result.Failure(ApiFailure why) -> waiting.forEach(one -> one.answer(new Result.Failure<>(why)));
-            case Result.Success(Page page) -> waiting.forEach(one -> process(one, from, page));
+            case Result.Success(Page page) -> {
+                sharedPages.removeIf(SharedPage::expired);
+                if (waiting.size() > 1) {
+                    sharedPages.addFirst(new SharedPage(from, page, Deadline.in(TextsRead.SHARED_FOR)));
+                }
+                waiting.forEach(one -> process(one, from, page));
+            }
         }
     }
 

@@ -42,9 +42,8 @@ final class Route53ZoneWriter extends ZoneWriter<Route53ZoneMark, Route53ZoneWri
                 context, () -> reader.readNames(List.of(name.value()), context).get(0));
     }
 
-    /** Reads all records at one name, whoever owns them. */
-    Result<List<ZoneRecord>> at(String name, CallContext context) {
-        return reader.at(name, context);
+    Result<List<ZoneRecord>> atHold(String name, CallContext context) {
+        return reader.atHold(name, context);
     }
 
     static String raw(List<ZoneRecord> records) {

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimtab.core.port.Priority;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import org.awaitility.Awaitility;
@@ -66,6 +68,35 @@ class CallBudgetTest {
         assertThat(look.join())
                 .as("uses the calls reserved for failovers, since no time has passed")
                 .isTrue();
+    }
+
+    @Test
+    void the_failover_with_least_time_goes_first() {
+        atOnce(Priority.FAILOVER);
+        List<Integer> served = new CopyOnWriteArrayList<>();
+        List<Integer> callers = List.of(0, 1, 2, 3, 4, 5);
+        for (int caller : callers) {
+            Thread thread = Thread.ofVirtual().start(() -> {
+                if (budget.acquire(() -> Priority.FAILOVER, Duration.ofHours(6 - caller))) {
+                    served.add(caller);
+                }
+            });
+            Awaitility.await().until(() -> thread.getState() == Thread.State.TIMED_WAITING);
+        }
+
+        for (int caller : callers) {
+            now.addAndGet(STEP);
+            Awaitility.await().until(() -> served.size() > caller);
+        }
+        assertThat(served).isEqualTo(callers.reversed());
+    }
+
+    @Test
+    void a_wait_for_the_limit_leaves_time_for_the_answer() {
+        CallContext call = CallContext.ordinary(Duration.ofHours(1));
+
+        assertThat(call.beforeAnswer().deadline().nanos())
+                .isEqualTo(call.deadline().nanos() - 500_000_000);
     }
 
     private int atOnce(Priority priority) {

@@ -115,4 +115,13 @@ class GoogleManyNamesTest extends GoogleTestCase {
         assertThat(seen.get(names.get(29)).holding()).isEqualTo(Snapshot.Holding.FOREIGN);
         assertThat(service.calls().getLast().query()).containsKey("name");
     }
+
+    @Test
+    void hold_records_need_no_calls_of_their_own() {
+        new ParallelNames(provider)
+                .assertFailoversShareHolds(
+                        service,
+                        GoogleAdapters.ZONE,
+                        (owner, text) -> service.zone().put(owner.value(), "TXT", text));
+    }
 }

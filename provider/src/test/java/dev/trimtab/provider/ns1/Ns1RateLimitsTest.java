@@ -8,6 +8,7 @@ import dev.trimtab.core.records.Change;
 import dev.trimtab.core.records.ReadResult;
 import dev.trimtab.core.records.RecordSet;
 import dev.trimtab.core.records.Snapshot;
+import dev.trimtab.core.records.TextsRead;
 import dev.trimtab.core.records.WriteResult;
 import dev.trimtab.provider.ns1.Ns1RateLimits.Call;
 import java.time.Duration;
@@ -127,5 +128,39 @@ class Ns1RateLimitsTest extends Ns1TestCase {
         assertThat(read(provider, SteeredName.of("zzz." + Ns1Adapters.ZONE)).holding())
                 .isEqualTo(Snapshot.Holding.FOREIGN);
         assertThat(read(provider, NAME).holding()).isEqualTo(Snapshot.Holding.ABSENT);
+    }
+
+    @Test
+    void no_more_names_start_than_there_are_writes_left() {
+        clockStands();
+        int usual = provider.lanes();
+        write(set(NAME, 1, 10_000));
+        service.leave("POST", 4);
+        writeFailover(set(NAME, 2, 0, 10_000));
+        assertThat(provider.lanes()).isEqualTo(3);
+
+        ahead = Duration.ofMinutes(1);
+        assertThat(provider.lanes()).isEqualTo(usual);
+    }
+
+    @Test
+    void while_many_names_fail_over_they_share_hold_records_and_answers_verify_writes() {
+        clockStands();
+        List<SteeredName> hold = List.of(SteeredName.of("_trimtab-hold." + Ns1Adapters.ZONE));
+        write(set(NAME, 1, 10_000));
+        service.leave("GET", 200);
+        writeFailover(set(NAME, 2, 0, 10_000));
+        provider.texts(hold, Priority.FAILOVER, LONG);
+        int asked = service.calls().size();
+
+        assertThat(provider.texts(hold, Priority.FAILOVER, LONG)).isInstanceOf(TextsRead.Read.class);
+        ReadResult answered = provider.read(NAME, Priority.FAILOVER, LONG);
+        assertThat(service.calls()).hasSize(asked);
+        assertThat(provider.read(NAME, Priority.FAILOVER, LONG)).isEqualTo(answered);
+        assertThat(service.calls()).hasSize(asked + 1);
+
+        service.records().put(hold.getFirst().withoutDot(), "TXT", "hold");
+        ahead = TextsRead.SHARED_FOR;
+        assertThat(provider.texts(hold, Priority.FAILOVER, LONG).byOwner()).containsOnlyKeys(hold);
     }
 }

@@ -12,8 +12,10 @@ abstract class Ns1TestCase extends ProviderTestCase<FakeNs1, Ns1Provider> {
     protected static final SteeredName NAME = SteeredName.of("www." + Ns1Adapters.ZONE);
     protected static final String RECORD = NAME.withoutDot() + "/CNAME";
 
+    private volatile InstantSource machine = InstantSource.system();
+
     /** The clock of the adapter and of the service. */
-    protected final InstantSource clock = () -> Instant.now().plus(ahead);
+    protected final InstantSource clock = () -> machine.instant().plus(ahead);
 
     protected Path keyFile;
 
@@ -30,5 +32,10 @@ abstract class Ns1TestCase extends ProviderTestCase<FakeNs1, Ns1Provider> {
 
     protected final Trouble trouble() {
         return trouble(NAME);
+    }
+
+    /** From now on, only {@link #ahead} moves the clock. */
+    protected final void clockStands() {
+        machine = InstantSource.fixed(Instant.now());
     }
 }

@@ -3,6 +3,7 @@ package dev.trimtab.provider.route53;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimtab.core.name.SteeredName;
+import dev.trimtab.core.port.Priority;
 import dev.trimtab.core.records.Change;
 import dev.trimtab.core.records.RecordSet;
 import dev.trimtab.core.records.Snapshot;
@@ -115,5 +116,41 @@ class Route53ManyNamesTest extends Route53TestCase {
         String next = service.bodies().get(before + 1);
         assertThat(next).contains("n99." + Route53Adapters.ZONE);
         IntStream.range(990, 1_000).forEach(i -> assertThat(next).contains("n" + i + "." + Route53Adapters.ZONE));
+    }
+
+    @Test
+    void hold_records_need_no_calls_of_their_own() {
+        new ParallelNames(provider)
+                .assertFailoversShareHolds(
+                        service,
+                        Route53Adapters.ZONE,
+                        (owner, text) -> service.zone().put(owner.value(), "TXT", text));
+    }
+
+    @Test
+    void a_page_says_nothing_about_hold_records_before_and_after_it() throws Exception {
+        ParallelNames.in("z." + Route53Adapters.ZONE, Route53ZoneReader.PAGE_MAX)
+                .forEach(name -> service.zone().put(name.value(), "A", "192.0.2.1"));
+        List<SteeredName> holds = List.of(
+                SteeredName.of("_trimtab-hold." + Route53Adapters.ZONE),
+                SteeredName.of("_trimtab-hold.zz." + Route53Adapters.ZONE));
+        holds.forEach(owner -> service.zone().put(owner.value(), "TXT", "\"hold\""));
+        new ParallelNames(provider).readBehindFirst(service, names(5));
+
+        assertThat(provider.texts(holds, Priority.FAILOVER, LONG).byOwner()).containsOnlyKeys(holds);
+    }
+
+    @Test
+    void fewer_names_start_while_failovers_have_spent_the_changes() throws Exception {
+        List<SteeredName> names = names(660);
+        try (Route53Provider slow =
+                Route53Adapters.provider(vertx, service.endpoint(), keyFile, "changesPerSecond", "1")) {
+            assertThat(slow.lanes()).isEqualTo(500);
+            ParallelNames many = new ParallelNames(slow);
+
+            many.applyBehindFirst(service, many.plan(many.read(names), name -> set(name, 1, 7_000, 3_000)), "n");
+
+            assertThat(slow.lanes()).isEqualTo(1);
+        }
     }
 }

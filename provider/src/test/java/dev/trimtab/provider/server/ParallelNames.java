@@ -1,5 +1,6 @@
 package dev.trimtab.provider.server;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.trimtab.core.name.SteeredName;
@@ -15,6 +16,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 
@@ -69,6 +71,35 @@ public record ParallelNames(DnsProvider provider) {
             throws InterruptedException {
         service.holdReads();
         return behindFirst(service, names, this::read);
+    }
+
+    /**
+     * Checks that failovers find their hold records in the answer that gave them their records.
+     *
+     * @param putText creates a TXT record at the service
+     */
+    public void assertFailoversShareHolds(
+            FakeService<?> service, String zone, BiConsumer<SteeredName, String> putText) {
+        SteeredName held = SteeredName.of("_trimtab-hold.n7." + zone);
+        SteeredName free = SteeredName.of("_trimtab-hold.n8." + zone);
+        putText.accept(held, "\"hold\"");
+        // On a busy machine, the answer may expire first.
+        await().atMost(AMPLE).untilAsserted(() -> {
+            readBehindFirst(service, in(zone, 20));
+            int calls = service.calls().size();
+            assertThat(provider.texts(List.of(held, free), Priority.FAILOVER, AMPLE)
+                            .byOwner())
+                    .isEqualTo(Map.of(held, List.of("hold")));
+            assertThat(service.calls()).hasSize(calls);
+        });
+
+        putText.accept(free, "\"hold\"");
+        assertThat(provider.texts(List.of(free), Priority.ORDINARY, AMPLE).byOwner())
+                .containsKey(free);
+        await().atMost(AMPLE)
+                .until(() -> provider.texts(List.of(free), Priority.FAILOVER, AMPLE)
+                        .byOwner()
+                        .containsKey(free));
     }
 
     private static <T, R> Map<T, R> behindFirst(FakeService<?> service, List<T> each, Function<T, R> what)
