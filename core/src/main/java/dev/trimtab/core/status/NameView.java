@@ -120,6 +120,21 @@ public record NameView(
         return new Interventions(interventions).releaseOf(spec.name());
     }
 
+    /** Whether a provider holds the published plan. While a write waits for its turn, the status is still that of the plan before. */
+    public boolean writtenAt(SyncStatus provider) {
+        return provider.inSync()
+                && publication
+                        .filter(plan -> plan.generation().equals(provider.generation()))
+                        .isPresent();
+    }
+
+    /** Why a provider lacks the published plan; empty when no reason is known. */
+    public String whyUnwrittenAt(SyncStatus provider) {
+        boolean queued =
+                provider.inSync() && !writtenAt(provider) && provider.trouble().isEmpty();
+        return queued ? "the write waits for its turn" : provider.trouble();
+    }
+
     /** Whether every provider holds records of others, so that users get no plan of ours. */
     public boolean foreign() {
         return !syncStatuses.isEmpty()

@@ -69,7 +69,7 @@ public final class Trouble implements WriteLanes {
     }
 
     /** Does this whenever such an event is reported, also in the middle of a write. */
-    void after(Event.Type type, Runnable action) {
+    public void after(Event.Type type, Runnable action) {
         actions.put(type, action);
     }
 

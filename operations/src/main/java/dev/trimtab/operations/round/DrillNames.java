@@ -148,8 +148,7 @@ record DrillNames(RoundView round, Drill.Live drill, List<NameView> names) {
             for (Map.Entry<ProviderId, SyncStatus> provider :
                     name.syncStatuses().entrySet()) {
                 SyncStatus status = provider.getValue();
-                if (!status.inSync()
-                        || !status.generation().equals(published(name).generation())) {
+                if (!name.writtenAt(status)) {
                     return new TreeMap<>();
                 }
                 all.merge(provider.getKey(), status.acceptedAt(), (one, other) -> one.isAfter(other) ? one : other);

@@ -282,12 +282,10 @@ public record DrillPreflight(
 
         private void providers() {
             seen.syncStatuses().forEach((provider, syncStatus) -> {
-                if (!syncStatus.inSync()) {
+                if (!seen.writtenAt(syncStatus)) {
+                    String why = seen.whyUnwrittenAt(syncStatus);
                     object("provider " + provider + " does not hold the published plan ("
-                            + (syncStatus.trouble().isEmpty()
-                                    ? syncStatus.state().word()
-                                    : syncStatus.trouble())
-                            + ")");
+                            + (why.isEmpty() ? syncStatus.state().word() : why) + ")");
                 }
                 TestWriteHistory history = round.testWrites().getOrDefault(provider, TestWriteHistory.UNTRIED);
                 if (history.state().troubled()) {

@@ -6,8 +6,10 @@ import dev.trimtab.core.name.ProviderId;
 import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.name.Shares;
 import dev.trimtab.core.name.SteeredName;
+import dev.trimtab.core.plan.Move;
 import dev.trimtab.core.plan.TargetState;
 import dev.trimtab.core.plan.TargetStates;
+import dev.trimtab.core.records.Publication;
 import dev.trimtab.core.spec.Automation;
 import dev.trimtab.core.status.NameView;
 import dev.trimtab.core.status.RoundView;
@@ -155,6 +157,9 @@ public final class ActiveAlerts {
             }
             name.targetStates().byRegionAndCdn().forEach((key, targetState) -> {
                 if (targetState.state() instanceof TargetState.In) {
+                    if (lastStepWaits(name, key)) {
+                        unclear.add(Alert.key(Kind.FAILOVER, key.cdn().value()));
+                    }
                     return;
                 }
                 if (name.spec().target(key.cdn()).isEmpty()) {
@@ -172,6 +177,18 @@ public final class ActiveAlerts {
             });
         }
         movedUsers.forEach(this::moved);
+    }
+
+    /** Whether the plan completes a return, but no provider has taken it. */
+    private static boolean lastStepWaits(NameView name, TargetStates.Key to) {
+        Publication plan = name.publication().orElseThrow();
+        return plan.move() == Move.RETURN
+                && name.syncStatuses().values().stream()
+                        .allMatch(status -> status.generation().compareTo(plan.generation()) < 0)
+                && name.syncStatuses().values().stream()
+                        .flatMap(status -> status.held().stream())
+                        .anyMatch(held -> held.shares(to.region()).of(to.cdn())
+                                < plan.plan().in(to.region()).of(to.cdn()));
     }
 
     /** The states of CDNs that are no longer targets of a name are still stored. An alert lasts until their users have left. */

@@ -356,7 +356,7 @@ public final class ActiveProblems {
                 .map(plan -> ProviderAcceptance.of(plan, name.syncStatuses().values()))
                 .filter(acceptance -> acceptance.behind().contains(status))
                 .map(ProviderAcceptance::sentence)
-                .orElse(status.trouble());
+                .orElse(name.whyUnwrittenAt(status));
     }
 
     private static ProblemBuilder behind(NameView first, String provider, Lag lag, String trouble) {

@@ -354,7 +354,9 @@ final class Blockers {
         if (!refuses(syncStatus) && !slow) {
             return Optional.empty();
         }
-        return Optional.of(provider(syncStatus.provider().value(), Sentence.NOT_ACCEPTED, syncStatus.trouble()));
+
+        return Optional.of(
+                provider(syncStatus.provider().value(), Sentence.NOT_ACCEPTED, name.whyUnwrittenAt(syncStatus)));
     }
 
     /** A person has created a hold record, like a release without the API. */

@@ -531,4 +531,22 @@ class ActiveAlertsTest {
                         "drill run run-1",
                         drills.all().getFirst().outcome().orElseThrow().because());
     }
+
+    @Test
+    void a_failover_is_not_over_while_its_last_step_waits_at_the_provider() {
+        run(Duration.ofSeconds(10));
+        world.fail(World.A, FailureClass.STATUS);
+        run(Duration.ofMinutes(2));
+        world.trouble.after(
+                Event.Type.DECISION_MADE,
+                () -> world.trouble.providerIsSlow = world.published().of(World.A) >= 4_000);
+        world.repair(World.A);
+        run(Duration.ofMinutes(5));
+        assertThat(world.view().targetStates().allIn()).isTrue();
+        assertThat(received()).contains("failover/edge-a begun").doesNotContain("failover/edge-a ended");
+
+        world.trouble.providerIsSlow = false;
+        run(Duration.ofMinutes(2));
+        assertThat(received()).contains("failover/edge-a ended");
+    }
 }
