@@ -3,7 +3,6 @@ package dev.trimtab.controller;
 import dev.trimtab.core.name.SteeredName;
 import dev.trimtab.core.port.DnsProvider;
 import dev.trimtab.core.port.Leadership;
-import dev.trimtab.core.port.Priority;
 import dev.trimtab.core.records.WriteResult;
 import dev.trimtab.core.sync.HoldRecords;
 import java.time.Duration;
@@ -26,7 +25,7 @@ record OperatorWrites(Leadership leadership, Duration timeout) {
 
     /** Which TXT record stops all writes for a name at this provider, or why that is unknown; empty when there is none. */
     Optional<String> heldBy(SteeredName name, DnsProvider provider) {
-        return HoldRecords.of(provider, name, Optional.empty(), Priority.ORDINARY, timeout)
+        return HoldRecords.of(provider, name, timeout)
                 .map(hold -> "provider " + provider.id() + ": " + hold.sentence());
     }
 

@@ -36,6 +36,7 @@ public final class Decisions implements EventSink {
             Event.Type.DECISION_HELD,
             Event.Type.DECISION_RECORDED,
             Event.Type.PLAN_RECOMMENDED,
+            Event.Type.PLAN_WITHDRAWN,
             Event.Type.WRITE_ACCEPTED,
             Event.Type.NAME_RETIRED,
             Event.Type.TRIAL_MOVED,

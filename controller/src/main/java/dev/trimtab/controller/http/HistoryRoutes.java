@@ -68,7 +68,8 @@ final class HistoryRoutes {
         for (RegionId region : name.regions()) {
             List<Change<Shares>> shares = series(
                     events.stream()
-                            .filter(event -> event.type() == Event.Type.DECISION_MADE)
+                            .filter(event -> event.type() == Event.Type.DECISION_MADE
+                                    || event.type() == Event.Type.PLAN_WITHDRAWN)
                             .flatMap(event ->
                                     shares(event, region).map(value -> new Change<>(event.at(), value)).stream()),
                     name.publication()

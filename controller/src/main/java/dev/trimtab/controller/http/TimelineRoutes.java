@@ -46,6 +46,7 @@ final class TimelineRoutes {
             Event.Type.DECISION_HELD,
             Event.Type.DECISION_RECORDED,
             Event.Type.PLAN_RECOMMENDED,
+            Event.Type.PLAN_WITHDRAWN,
             Event.Type.WRITE_ACCEPTED);
 
     /** Events without an actor about which the audit has an entry. */

@@ -186,6 +186,21 @@ class HistoryApiIT extends AgainstRunningApi {
         }
     }
 
+    @Test
+    void the_shares_of_a_withdrawn_plan_end_with_its_withdrawal() throws Exception {
+        try (Store first = embedded("one")) {
+            first.listener().accept(decided(Rounds.shares(0, 10_000), 600));
+            first.listener()
+                    .accept(Event.of(Event.Type.PLAN_WITHDRAWN, NOW.minusSeconds(500), Rounds.WWW, "withdrawn")
+                            .with("shares.default", Rounds.shares(5_000, 5_000)));
+        }
+        try (Store second = embedded("two")) {
+            assertThat(second.decisions().of(Rounds.WWW)).hasSize(2);
+            assertThat(read(HISTORY, "").at("/regions/0/shares").findValuesAsText("at"))
+                    .contains(NOW.minusSeconds(500).toString());
+        }
+    }
+
     private void hang(PostgresServer server, StoreAddress address) throws Exception {
         try (Store store = open(address, "one");
                 Store other = open(address, "two")) {

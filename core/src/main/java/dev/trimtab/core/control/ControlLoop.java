@@ -9,6 +9,7 @@ import dev.trimtab.core.name.ProviderId;
 import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.name.SortedArrayMap;
 import dev.trimtab.core.name.SteeredName;
+import dev.trimtab.core.plan.Plan;
 import dev.trimtab.core.port.DnsProvider;
 import dev.trimtab.core.port.Leadership;
 import dev.trimtab.core.port.LoopPorts;
@@ -367,7 +368,7 @@ public final class ControlLoop {
             Planned current = withStoppedWrites(planned);
             Reconciler.Candidate candidate = current.candidate().get();
             Reconciler.Result result = current.result().orElseGet(() -> Reconciler.admit(candidate));
-            keep(name.name(), result, input);
+            keep(candidate, result, input);
             List<DnsProvider> providers = input.providersOf(name);
             result.desired().ifPresent(desired -> synchronizer.want(desired, providers, input.now()));
             schedule(candidate, result, providers);
@@ -382,7 +383,7 @@ public final class ControlLoop {
         Reconciler.Candidate candidate = planned.candidate().get();
         SteeredName name = planned.name().name();
         NameState known = states.get(name);
-        if (candidate.state().memory().generation().equals(known.memory().generation())) {
+        if (!withdraws(candidate, known)) {
             return planned;
         }
         StepInput step = candidate.input();
@@ -395,10 +396,21 @@ public final class ControlLoop {
         return new Planned(planned.name(), () -> again, Optional.empty());
     }
 
+    /** Before the decision, only {@link WaitingPlan} makes a new generation: the one that restores the served shares. */
+    private static boolean withdraws(Reconciler.Candidate candidate, NameState known) {
+        return !candidate.state().memory().generation().equals(known.memory().generation());
+    }
+
     /** Remembers the result of a step, and reports its events. */
-    private void keep(SteeredName name, Reconciler.Result result, RoundInput input) {
+    private void keep(Reconciler.Candidate candidate, Reconciler.Result result, RoundInput input) {
+        SteeredName name = candidate.input().name().name();
+        NameState known = states.get(name);
         states.put(name, result.state(), input.lease().isPresent());
         recentMoves.note(name, result.decision());
+        if (withdraws(candidate, known)) {
+            Plan restored = candidate.state().current().orElseThrow();
+            ports.events().accept(StepEvents.withdrawn(name, known.memory().generation(), restored, input.now()));
+        }
         result.events().forEach(ports.events()::accept);
     }
 

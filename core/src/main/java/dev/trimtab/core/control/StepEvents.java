@@ -9,6 +9,7 @@ import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.name.Shares;
 import dev.trimtab.core.name.SteeredName;
 import dev.trimtab.core.plan.Plan;
+import dev.trimtab.core.records.Generation;
 import dev.trimtab.core.safety.Decision;
 import dev.trimtab.core.safety.RuleResult;
 import java.time.Instant;
@@ -121,14 +122,27 @@ final class StepEvents {
             event = event.with("rule", hold.get().rule());
         }
         if (decision.writes()) {
-            for (Map.Entry<RegionId, Shares> region :
-                    decision.wanted().orElseThrow().shares().entrySet()) {
-                event = event.with("shares." + region.getKey(), region.getValue());
-            }
+            event = withShares(event, decision.wanted().orElseThrow());
         }
         return decision.wanted().isPresent()
                 ? event.with("digest", decision.wanted().get().digest())
                 : event;
+    }
+
+    /** See {@link WaitingPlan}. */
+    static Event withdrawn(SteeredName name, Generation plan, Plan restored, Instant now) {
+        String sentence =
+                "plan " + plan + " is withdrawn: no provider has taken it, and Trimtab would not accept it now";
+        return withShares(
+                Event.of(Event.Type.PLAN_WITHDRAWN, now, name, sentence).with("generation", plan), restored);
+    }
+
+    private static Event withShares(Event plain, Plan plan) {
+        Event event = plain;
+        for (Map.Entry<RegionId, Shares> region : plan.shares().entrySet()) {
+            event = event.with("shares." + region.getKey(), region.getValue());
+        }
+        return event;
     }
 
     /** Whether the previous decision had the same result for the same reason. */

@@ -1,6 +1,7 @@
 package dev.trimtab.core.control;
 
 import dev.trimtab.core.health.Verdict;
+import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.ClockSkewGuard;
 import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.name.Shares;
@@ -35,11 +36,8 @@ final class WaitingPlan {
     /** Plans for a failover, an operator and a relief may wait together, each on top of the one before. */
     private static final int PLANS_MAX = 3;
 
-    /** A plan counts as queued after this time, because its write normally begins at once. */
-    private static final Duration QUEUED_AFTER = Duration.ofSeconds(5);
-
-    /** A CDN must be HEALTHY for this long before its fault counts as over. Intermittent errors have shorter gaps. */
-    private static final Duration FAULT_OVER_AFTER = Duration.ofMinutes(1);
+    /** A verdict counts against a queued failover after this time. Intermittent errors and lost reports have shorter gaps. */
+    private static final Duration VERDICT_COUNTS_AFTER = Duration.ofMinutes(1);
 
     private WaitingPlan() {}
 
@@ -139,25 +137,31 @@ final class WaitingPlan {
                 && status.generation().compareTo(plan.generation()) < 0
                 && status.generation().compareTo(state.inherited()) >= 0
                 && input.fence().equals(Optional.of(plan.generation().fence()))
-                && ClockSkewGuard.passed(plan.at(), QUEUED_AFTER, input.now());
+                && plan.overdue(input.now());
     }
 
     /**
-     * A {@link #queued} plan is decided again only if it moves users for a fault that is over. One doubtful round would otherwise
-     * cost it its place in the queue, and its approval.
+     * A {@link #queued} failover is decided again only when a lasting verdict speaks against one of its moves. One doubtful round would
+     * otherwise cost it its place in the queue, and its approval.
      */
     private static boolean keepsItsPlace(Publication accepted, Plan served, StepInput input) {
-        boolean queued = input.records().statuses().values().stream().anyMatch(SyncStatus::inSync);
-        return queued && !(accepted.move() == Move.ESCAPE && leavesOnlyRecovered(accepted.plan(), served, input));
+        return accepted.move() == Move.ESCAPE
+                && input.records().statuses().values().stream().anyMatch(SyncStatus::inSync)
+                && input.verdicts().values().stream()
+                        .flatMap(inRegion -> inRegion.values().stream())
+                        .filter(verdict -> ClockSkewGuard.passed(verdict.since(), VERDICT_COUNTS_AFTER, input.now()))
+                        .noneMatch(verdict -> speaksAgainst(verdict, served, accepted.plan()));
     }
 
-    private static boolean leavesOnlyRecovered(Plan accepted, Plan served, StepInput input) {
-        return input.verdicts().values().stream()
-                .flatMap(inRegion -> inRegion.values().stream())
-                .filter(from -> accepted.in(from.region()).of(from.target().cdn())
-                        < served.in(from.region()).of(from.target().cdn()))
-                .allMatch(from -> from.state() == Verdict.State.HEALTHY
-                        && ClockSkewGuard.passed(from.since(), FAULT_OVER_AFTER, input.now()));
+    /** Whether users would leave a healthy target, or go to one that is not known to work. */
+    private static boolean speaksAgainst(Verdict verdict, Plan served, Plan accepted) {
+        CdnId cdn = verdict.target().cdn();
+        int gainBp = accepted.in(verdict.region()).of(cdn)
+                - served.in(verdict.region()).of(cdn);
+        return Math.abs(gainBp) >= Shares.PROVIDER_ROUNDING_BP
+                && (gainBp < 0
+                        ? verdict.state() == Verdict.State.HEALTHY
+                        : !verdict.state().usable());
     }
 
     /** Whether one of the unwritten plans was accepted without an approval, and the mode is now {@code recommend}. */

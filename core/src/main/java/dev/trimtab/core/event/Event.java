@@ -36,6 +36,7 @@ public record Event(
                 Severity.INFO,
                 "New shares were decided and not written: mode observe, a freeze, or another controller leads"),
         PLAN_RECOMMENDED("plan.recommended", Severity.NOTICE, "New shares wait for an operator's approval"),
+        PLAN_WITHDRAWN("plan.withdrawn", Severity.NOTICE, "Unwritten shares are no longer wanted"),
         FAILOVER_BLOCKED(
                 "failover.blocked",
                 Severity.ALARM,
@@ -53,10 +54,7 @@ public record Event(
                 Severity.ALARM,
                 "Name servers answer something else than the plan that their provider holds"),
         ANSWERS_FOLLOWED("answers.followed", Severity.INFO, "The agents' resolvers return the answers of a new plan"),
-        ANSWERS_LAG(
-                "answers.lag",
-                Severity.WARNING,
-                "Some resolvers still return the previous answers after the TTL has passed"),
+        ANSWERS_LAG("answers.lag", Severity.WARNING, "Some resolvers still return the previous answers after the TTL"),
         FOREIGN_RECORDS(
                 "external-change.foreign",
                 Severity.ALARM,
@@ -65,7 +63,7 @@ public record Event(
         STALE_WRITE_REPAIRED(
                 "write.stale-repaired",
                 Severity.ALARM,
-                "A delayed write of an older plan had replaced a newer one at a provider without conditional writes. It has been corrected"),
+                "A delayed write had replaced a newer plan at a provider without conditional writes, and was corrected"),
         RIVAL_WRITER(
                 "external-change.rival-writer",
                 Severity.ALARM,
@@ -80,11 +78,10 @@ public record Event(
                 "provider.recovered",
                 Severity.NOTICE,
                 "A provider works again, or all providers of a name hold the same plan again"),
-        PROVIDER_LACKING(
-                "provider.lacking", Severity.ALARM, "A provider has stored a plan but cannot serve it as requested"),
+        PROVIDER_LACKING("provider.lacking", Severity.ALARM, "A provider cannot serve a stored plan as requested"),
         TEST_WRITES_FAIL("lever_lost", Severity.ALARM, "Test writes to a provider fail"),
         GATE_CHANGED("gate.changed", Severity.NOTICE, "The gate of an origin opened or closed"),
-        GATE_REFUSED("gate.refused", Severity.ALARM, "The gate did not open, so no users are sent to its origin"),
+        GATE_REFUSED("gate.refused", Severity.ALARM, "The gate did not open, so its origin gets no users"),
         TEST_WRITES_SUCCEED("lever.restored", Severity.NOTICE, "Test writes to a provider succeed again"),
         ALL_TARGETS_RED(
                 "all_targets_red_is_us",

@@ -46,13 +46,13 @@ public interface WriteLanes {
 
     /** Order in which writes get capacity. */
     enum Urgency {
-        /** The first attempt to move users off a failing target. Retries get FAILOVER, so that they cannot starve commands. */
+        /** The first attempts to move users off a failing target. */
         OUTAGE,
         /** Any other plan that users wait for: it has reserved capacity. */
         FAILOVER,
         /** A plan that the provider does not have yet. */
         NEWS,
-        /** A read of the present records. It never uses the last capacity for new plans. */
+        /** A read of the present records. It leaves capacity for new plans. */
         ROUTINE
     }
 }

@@ -1,11 +1,13 @@
 package dev.trimtab.core.records;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import dev.trimtab.core.name.ClockSkewGuard;
 import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.name.Shares;
 import dev.trimtab.core.plan.Move;
 import dev.trimtab.core.plan.Plan;
 import dev.trimtab.core.spec.NameSpec;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -23,6 +25,9 @@ public record Publication(
         @JsonProperty("move") Move move,
         @JsonProperty("at") Instant at,
         Optional<Generation> lastAutomatic) {
+    /** The write of a plan normally begins at once. */
+    private static final Duration OVERDUE_AFTER = Duration.ofSeconds(5);
+
     /** A plan without a known history, such as one that was read from the records. */
     public Publication(Plan plan, Generation generation, Move move, Instant at) {
         this(plan, generation, move, at, Optional.empty());
@@ -55,5 +60,10 @@ public record Publication(
                                 .answer(),
                         entry.getValue()))
                 .toList();
+    }
+
+    /** Whether a plan that is not written yet has waited so long that its reason may have passed. */
+    public boolean overdue(Instant now) {
+        return ClockSkewGuard.passed(at, OVERDUE_AFTER, now);
     }
 }

@@ -38,20 +38,9 @@ public final class AnswerVerifier {
 
     private final LoopPorts ports;
     private final SampledNames samples = new SampledNames();
-    private final HoldRecords holds = new HoldRecords();
 
     AnswerVerifier(LoopPorts ports) {
         this.ports = ports;
-    }
-
-    /** Called with each new configuration. */
-    void configure() {
-        holds.clear();
-    }
-
-    /** Called when a write has found no hold record. */
-    void notHeld(DesiredRecords desired, DnsProvider provider, Instant now) {
-        holds.gone(desired.name().name(), provider, now);
     }
 
     /** When the control loop must process the name again for this. */
@@ -109,7 +98,7 @@ public final class AnswerVerifier {
                 ? Instant.MAX
                 : check(state, desired, provider, held, held.held().get(), servers);
         // After the answers, which must not wait for the provider.
-        state.looked(holds.recent(name.name(), provider, state.hold(), ports.now()))
+        state.looked(state.holds.recent(name.name(), provider, state.hold(), ports.now()))
                 .ifPresent(unreadable ->
                         ports.report(Event.Type.PROVIDER_DEGRADED, name.name(), provider.id(), unreadable));
         return next;

@@ -1,5 +1,7 @@
 package dev.trimtab.core.sync;
 
+import dev.trimtab.core.records.TextsRead;
+
 /**
  * What {@link HoldRecords} found at a provider that stops writes.
  *
@@ -18,8 +20,8 @@ public record Hold(Kind kind, String record, String sentence) {
         return new Hold(
                 Kind.UNREADABLE,
                 "",
-                "it is unknown whether a person holds the records, because " + HoldRecords.LABEL + "… cannot be read: "
-                        + reason);
+                "it is unknown whether a person holds the records, because " + TextsRead.HOLD_LABEL
+                        + "… cannot be read: " + reason);
     }
 
     /** Whether it stops a write. */

@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
@@ -21,14 +20,13 @@ import java.util.concurrent.ConcurrentHashMap;
  * with a text that begins with {@code hold}. It applies to that name and to every name below it in the same zone. They
  * are read where the records are written, so no name server has to be found or to answer.
  *
- * <p>Before each write, {@link #of} reads the records of the name. An object of this class finds those of names that need
+ * <p>Before each write, {@link #read} reads the records of the name. {@link #recent} finds those of names that need
  * no write now, so that operators see them. Safe for use by all lanes.
  *
  * <p>A record that was found counts until a read shows that it is gone. While it is unknown whether there is one, an alarm says so:
  * failovers, drains and pins are still written, and all other changes wait. Adopting, retiring and restoring respect the record, too.
  */
 public final class HoldRecords {
-    static final String LABEL = "_trimtab-hold.";
 
     /** How often a record is read while its names need no write. */
     private static final Duration EVERY = Duration.ofMinutes(1);
@@ -66,29 +64,53 @@ public final class HoldRecords {
         }
     }
 
+    /** For a single write of an operator; see {@link #read}. */
+    public static Optional<Hold> of(DnsProvider provider, SteeredName name, Duration timeout) {
+        return new HoldRecords().read(provider, name, Optional.empty(), Priority.ORDINARY, timeout, Instant.EPOCH);
+    }
+
     /**
      * What stops writes of a name; empty when nothing does. A read that fails is continued once.
      *
-     * @param known what was found before; a record counts until a read shows that it is gone
+     * @param known what was found for this name before
      */
-    public static Optional<Hold> of(
-            DnsProvider provider, SteeredName name, Optional<Hold> known, Priority priority, Duration timeout) {
-        List<SteeredName> unread = owners(name);
+    Optional<Hold> read(
+            DnsProvider provider,
+            SteeredName name,
+            Optional<Hold> known,
+            Priority priority,
+            Duration timeout,
+            Instant now) {
+        List<SteeredName> unread = new ArrayList<>(owners(name));
         String failure = "";
         for (int attempt = 0; attempt < 2; attempt++) {
-            TextsRead read = provider.texts(unread, priority, timeout.dividedBy(2));
+            TextsRead read = provider.texts(List.copyOf(unread), priority, timeout.dividedBy(2));
+            unread.removeAll(note(provider, unread, read, now));
             Optional<Hold> found = read.byOwner().entrySet().stream()
                     .flatMap(one -> hold(one.getKey(), one.getValue()).stream())
                     .findFirst();
             if (found.isPresent() || !(read instanceof TextsRead.Unreadable failed)) {
                 return found;
             }
-            unread = unread.stream()
-                    .filter(owner -> !failed.byOwner().containsKey(owner))
-                    .toList();
             failure = failed.reason();
         }
-        return Optional.of(unrefuted(known, unread).orElse(Hold.unreadable(failure)));
+        return Optional.of(
+                lastFound(provider, unread).or(() -> unrefuted(known, unread)).orElse(Hold.unreadable(failure)));
+    }
+
+    /** Remembers the records for all names that share them. Returns the owners that were read. */
+    private List<SteeredName> note(DnsProvider provider, List<SteeredName> asked, TextsRead read, Instant now) {
+        List<SteeredName> owners = List.copyOf(
+                read instanceof TextsRead.Read ? asked : read.byOwner().keySet());
+        owners.forEach(owner ->
+                put(provider, owner, Seen.read(now, read.byOwner().getOrDefault(owner, List.of()))));
+        return owners;
+    }
+
+    private Optional<Hold> lastFound(DnsProvider provider, List<SteeredName> owners) {
+        return owners.stream()
+                .flatMap(owner -> hold(owner, last(provider, owner).texts()).stream())
+                .findFirst();
     }
 
     /** The known record, if it is one of those that could not be read. */
@@ -111,24 +133,19 @@ public final class HoldRecords {
         if (!due.isEmpty()) {
             // Noted first, so that other names do not read the same records meanwhile.
             due.forEach(owner -> put(provider, owner, last(provider, owner).attempted(now)));
-            switch (provider.texts(due, Priority.ORDINARY, TIMEOUT)) {
-                case TextsRead.Unreadable(String reason, SortedMap<SteeredName, List<String>> found) ->
-                    due.forEach(owner -> put(
-                            provider,
-                            owner,
-                            found.containsKey(owner)
-                                    ? Seen.read(now, found.get(owner))
-                                    : last(provider, owner).failed(reason)));
-                case TextsRead.Read(SortedMap<SteeredName, List<String>> found) ->
-                    due.forEach(owner -> put(provider, owner, Seen.read(now, found.getOrDefault(owner, List.of()))));
+            TextsRead read = provider.texts(due, Priority.ORDINARY, TIMEOUT);
+            List<SteeredName> noted = note(provider, due, read, now);
+            if (read instanceof TextsRead.Unreadable failed) {
+                due.stream()
+                        .filter(owner -> !noted.contains(owner))
+                        .forEach(owner ->
+                                put(provider, owner, last(provider, owner).failed(failed.reason())));
             }
         }
         List<SteeredName> unread = owners.stream()
                 .filter(owner -> last(provider, owner).failingSince().isPresent())
                 .toList();
-        return owners.stream()
-                .flatMap(owner -> hold(owner, last(provider, owner).texts()).stream())
-                .findFirst()
+        return lastFound(provider, owners)
                 .or(() -> unrefuted(known, unread))
                 .or(() -> unread.stream()
                         .findFirst()
@@ -136,11 +153,6 @@ public final class HoldRecords {
                         .flatMap(last -> last.failingFor(UNREADABLE_AFTER, now)
                                 ? Optional.of(Hold.unreadable(last.failure()))
                                 : known.filter(before -> before.kind() == Hold.Kind.UNREADABLE)));
-    }
-
-    /** Notes that a write has found no hold record, so that one that was seen earlier is gone. */
-    void gone(SteeredName name, DnsProvider provider, Instant now) {
-        owners(name).forEach(owner -> put(provider, owner, Seen.read(now, List.of())));
     }
 
     private Seen last(DnsProvider provider, SteeredName owner) {
@@ -172,7 +184,7 @@ public final class HoldRecords {
         List<SteeredName> owners = new ArrayList<>();
         String parent = name.withoutDot();
         while (parent.contains(".")) {
-            String owner = LABEL + (parent.startsWith("*.") ? parent.substring(2) : parent) + ".";
+            String owner = TextsRead.HOLD_LABEL + (parent.startsWith("*.") ? parent.substring(2) : parent) + ".";
             // A longer name than DNS allows has no record.
             if (owner.length() <= SteeredName.CHARACTERS_MAX) {
                 owners.add(SteeredName.of(owner));

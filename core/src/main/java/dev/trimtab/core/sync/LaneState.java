@@ -54,7 +54,9 @@ final class LaneState {
     volatile boolean writing;
 
     /** The newest plan that a sync has tried to write. */
-    volatile Generation attempted = Generation.NONE;
+    private Generation attempted = Generation.NONE;
+
+    private int attempts;
     /** Records of ours that are newer than the plan of the last sync. */
     volatile Optional<Snapshot> newer = Optional.empty();
     /** Whether the last sync could not write, because the plan comes from an earlier term. */
@@ -67,7 +69,11 @@ final class LaneState {
     /** Foreign records that were adopted before this controller started, while resolvers may have them. */
     volatile Optional<SyncStatus.Expiring> adopted = Optional.empty();
 
-    LaneState(ProviderId provider) {
+    /** Shared by all lanes, because one record can hold many names. */
+    final HoldRecords holds;
+
+    LaneState(ProviderId provider, HoldRecords holds) {
+        this.holds = holds;
         this.status = SyncStatus.unknown(provider);
     }
 
@@ -118,6 +124,21 @@ final class LaneState {
                 .filter(desired.publication().plan()::sameSharesAs)
                 .isPresent();
         return writing;
+    }
+
+    /** A sync begins to work on this plan. */
+    synchronized void attempt(Generation plan) {
+        attempts = attempts(plan) + 1;
+        attempted = plan;
+    }
+
+    synchronized void forgetAttempts() {
+        attempts = 0;
+    }
+
+    /** How many syncs have worked on a plan, with any result. */
+    synchronized int attempts(Generation plan) {
+        return plan.equals(attempted) ? attempts : 0;
     }
 
     /** Notes the result of a sync. */

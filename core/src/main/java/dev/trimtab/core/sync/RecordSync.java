@@ -82,11 +82,6 @@ final class RecordSync {
                 .isPresent();
     }
 
-    /** Whether a read before the write has shown that no record holds the name. */
-    boolean notHeld() {
-        return hold.filter(Optional::isEmpty).isPresent();
-    }
-
     Next.End run() {
         try {
             while (true) {
@@ -128,7 +123,7 @@ final class RecordSync {
             return false;
         }
         desired = newest.get();
-        state.attempted = desired.publication().generation();
+        state.attempt(desired.publication().generation());
         found = found.map(read -> found(read.result(), read.at()));
         return true;
     }
@@ -172,7 +167,7 @@ final class RecordSync {
                 Duration most =
                         priority == Priority.FAILOVER && left.compareTo(HOLD_LOOK_MAX) > 0 ? HOLD_LOOK_MAX : left;
                 Duration limit = most.compareTo(HOLD_LOOK_MIN) < 0 ? HOLD_LOOK_MIN : most;
-                Optional<Hold> held = HoldRecords.of(provider, name.name(), state.hold(), priority, limit);
+                Optional<Hold> held = state.holds.read(provider, name.name(), state.hold(), priority, limit, now);
                 hold = Optional.of(held);
                 state.looked(held)
                         .ifPresent(unreadable ->

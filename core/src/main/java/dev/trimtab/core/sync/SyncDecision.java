@@ -208,8 +208,13 @@ record SyncDecision(
         Generation older = ours(held);
         boolean unseen = older.compareTo(before.generation()) > 0 && !older.equals(plan().generation());
         boolean doubted = before.state() == SyncStatus.State.IN_DOUBT;
-        // A first attempt on top of the previous leader's last plan has not waited.
-        boolean waited = !older.equals(desired.inherited()) || before.attempts() > 0 || doubted;
+        boolean needed = desired.byOperator() || desired.relieves(ServedShares.of(held));
+        // A first attempt on top of the previous leader's last plan has waited only in the queue. A check would cost
+        // another turn there.
+        boolean waited = !older.equals(desired.inherited())
+                || before.attempts() > 0
+                || doubted
+                || (plan().overdue(now) && !needed);
         NameSpec name = desired.nameAsIn(held);
         // Another writer's records may still have our mark.
         return held.plan(name)
@@ -578,8 +583,9 @@ record SyncDecision(
     private Next foreign(Snapshot held, String reason) {
         SyncStatus.Writer writer =
                 ours(held).equals(Generation.NONE) ? SyncStatus.Writer.ANOTHER : SyncStatus.Writer.TRIMTAB;
-        // If the records were ours before, a single read without our mark may be wrong.
-        return before.inSync()
+        // If the records were ours before, a single read without our mark may be wrong. After a release, it is
+        // expected.
+        return before.inSync() && release.isEmpty()
                 ? waits(RETRY_FIRST, reason)
                 : leave(
                         answering(before.foreign(reason, now), held, writer),

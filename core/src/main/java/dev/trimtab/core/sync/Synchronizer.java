@@ -11,7 +11,6 @@ import dev.trimtab.core.port.LoopPorts;
 import dev.trimtab.core.port.WriteLanes;
 import dev.trimtab.core.records.Capabilities;
 import dev.trimtab.core.records.DriftDecision;
-import dev.trimtab.core.records.Generation;
 import dev.trimtab.core.records.OwnershipMark;
 import dev.trimtab.core.records.Publication;
 import dev.trimtab.core.records.ReadResult;
@@ -52,6 +51,9 @@ public final class Synchronizer {
     /** After this many failed reads of a provider, the first plan is made from the records of the others. */
     private static final int FIRST_READ_ATTEMPTS_MAX = 3;
 
+    /** So many attempts of a failover pass the commands of operators. One that always fails must not starve these. */
+    private static final int OUTAGE_ATTEMPTS = 3;
+
     /** From this many lanes on, those that are watched are counted once a second only. */
     private static final int COUNTED_EACH_TIME_MAX = 1_000;
 
@@ -59,6 +61,7 @@ public final class Synchronizer {
     private final String owner;
     private final Duration timeout;
     private final TestWrites testWrites;
+    private final HoldRecords holds = new HoldRecords();
     private final AnswerVerifier verifier;
     private final RivalInstallation rival;
     private final Map<Lane, LaneState> states = new ConcurrentHashMap<>();
@@ -93,7 +96,7 @@ public final class Synchronizer {
     /** Uses another configuration. The state of removed names is dropped: a name that is added again is read again. */
     public void configure(Spec spec) {
         ports.lanes().withdrawAll();
-        verifier.configure();
+        holds.clear();
         states.forEach((lane, state) -> {
             NameSpec name = spec.names().get(lane.name());
             if (name == null || !name.providers().contains(lane.provider())) {
@@ -106,7 +109,7 @@ public final class Synchronizer {
     private LaneState state(ProviderId provider, SteeredName name) {
         return states.computeIfAbsent(new Lane(provider, name), lane -> {
             providers.add(provider);
-            return new LaneState(provider);
+            return new LaneState(provider, holds);
         });
     }
 
@@ -152,7 +155,7 @@ public final class Synchronizer {
         lateUntil = now.plus(LATE_MAX);
         states.forEach((lane, state) -> {
             // Attempts as a follower do not count.
-            state.attempted = Generation.NONE;
+            state.forgetAttempts();
             state.drift(DriftHistory::undecided);
             state.update(status -> status.inNewTerm(now));
             DnsProvider provider = providers.get(lane.provider());
@@ -218,21 +221,28 @@ public final class Synchronizer {
     private static Optional<WriteLanes.Urgency> due(
             LaneState state, DesiredRecords desired, boolean behind, Instant now) {
         Publication publication = desired.publication();
-        boolean urgent = (publication.move() == Move.ESCAPE || publication.move() == Move.OPERATOR)
-                && state.attempted.compareTo(publication.generation()) < 0;
+        int attempts = state.attempts(publication.generation());
+        boolean urgent = attempts == 0 && (publication.move() == Move.ESCAPE || publication.move() == Move.OPERATOR);
         SyncStatus status = state.status();
-        if (behind && urgent && desired.relieves(ServedShares.of(status))) {
-            return Optional.of(WriteLanes.Urgency.OUTAGE);
-        }
         if (behind && (urgent || ClockSkewGuard.over(status.retryAt(), SyncDecision.RETRY_MAX, now))) {
-            return Optional.of(
-                    desired.urgentAfter(ServedShares.of(status))
-                            ? WriteLanes.Urgency.FAILOVER
-                            : WriteLanes.Urgency.NEWS);
+            ServedShares served = ServedShares.of(status);
+            if (attempts < OUTAGE_ATTEMPTS && endsOutage(desired, status)) {
+                return Optional.of(WriteLanes.Urgency.OUTAGE);
+            }
+            return Optional.of(desired.urgentAfter(served) ? WriteLanes.Urgency.FAILOVER : WriteLanes.Urgency.NEWS);
         }
         return state.readDue(now) || stranded(state, desired, now)
                 ? Optional.of(WriteLanes.Urgency.ROUTINE)
                 : Optional.empty();
+    }
+
+    /** Before the first read after a restart, only a new failover tells that users wait. Most inherited ones are written. */
+    private static boolean endsOutage(DesiredRecords desired, SyncStatus status) {
+        boolean unread = status.held().isEmpty() && status.state() != SyncStatus.State.BLOCKED;
+        return unread
+                ? desired.publication().move() == Move.ESCAPE
+                        && desired.publication().generation().compareTo(desired.inherited()) > 0
+                : desired.relieves(ServedShares.of(status));
     }
 
     /** Runs in the lane of the name. */
@@ -244,9 +254,6 @@ public final class Synchronizer {
         if (racy(provider)) {
             sync.wroteUntil().ifPresent(until -> expectLateWrites(state, until, sync.unanswered()));
         }
-        if (sync.notHeld()) {
-            verifier.notHeld(desired, provider, ports.now());
-        }
         finish(state, desired, end);
         if (end.after().inSync()) {
             verifier.begin(state, desired, provider);
@@ -255,7 +262,7 @@ public final class Synchronizer {
 
     private void begin(LaneState state, DesiredRecords desired) {
         Instant now = ports.now();
-        state.attempted = desired.publication().generation();
+        state.attempt(desired.publication().generation());
         state.lastSyncAt = now;
         if (state.adopted.filter(old -> !old.until().isAfter(now)).isPresent()) {
             state.adopted = Optional.empty();
@@ -380,7 +387,7 @@ public final class Synchronizer {
      */
     private static boolean refuses(LaneState state, Publication plan) {
         // Before the status: a sync that ends in between has left its result there.
-        boolean tried = state.attempted.equals(plan.generation()) && !state.running;
+        boolean tried = state.attempts(plan.generation()) > 0 && !state.running;
         SyncStatus status = state.status();
         return tried
                 && status.state() == SyncStatus.State.BLOCKED

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimtab.core.gate.OriginGate;
 import dev.trimtab.core.intervention.Intervention;
+import dev.trimtab.core.name.SteeredName;
 import dev.trimtab.core.status.NameView;
 import java.time.Duration;
 import java.util.Optional;
@@ -114,5 +115,34 @@ class BusyLoopTest extends ManyNames {
 
         assertThat(view(names().getLast()).interventions()).hasSize(1);
         assertThat(left()).isEqualTo(BATCH - 1);
+    }
+
+    @Test
+    void the_hold_of_a_zone_that_one_name_has_found_stops_those_that_cannot_read_it() {
+        outage();
+        provider.hold(SteeredName.of("steer.example.com"));
+        round();
+        provider.textsUnreadable(true);
+        round();
+
+        assertThat(left()).isEqualTo(2L * BATCH);
+        assertThat(provider.applied()).hasSize(NAMES);
+    }
+
+    @Test
+    void the_old_verdict_of_a_postponed_name_does_not_prove_that_a_gate_is_open() {
+        gated = true;
+        outage();
+        withoutTarget = NAMES;
+        originPasses = 1;
+        timePerVerdict = Duration.ofMillis(275);
+        for (int turn = 0; turn < NAMES / BATCH; turn++) {
+            round();
+        }
+        assertThat(newest().gates().get(World.ORIGIN)).isInstanceOf(OriginGate.Opening.class);
+
+        round();
+        round();
+        assertThat(newest().gates().get(World.ORIGIN)).isInstanceOf(OriginGate.Open.class);
     }
 }

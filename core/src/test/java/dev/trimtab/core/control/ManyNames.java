@@ -65,6 +65,9 @@ public abstract class ManyNames {
     /** For this many names, edge-b fails, and the origin lets no probe through. */
     protected int withoutTarget;
 
+    /** For this many of those, the origin passes its probes all the same. */
+    protected int originPasses;
+
     protected final FakeGate gate = new FakeGate();
     protected boolean gated;
     protected final List<Intervention> interventions = new ArrayList<>();
@@ -145,7 +148,8 @@ public abstract class ManyNames {
                             AddressFamily.V4);
                     boolean bad = (cdn.equals(A) && i < failing)
                             || (cdn.equals(B) && overloaded)
-                            || (!cdn.equals(A) && i < withoutTarget);
+                            || (cdn.equals(B) && i < withoutTarget)
+                            || (cdn.equals(ORIGIN) && i >= originPasses && i < withoutTarget);
                     Outcome outcome = bad ? new Outcome.Fail(FailureClass.STATUS) : new Outcome.Pass();
                     TreeMap<CheckId, CheckTally> mine = tallies.computeIfAbsent(vantage, it -> new TreeMap<>());
                     CheckTally tally = mine.getOrDefault(check, CheckTally.EMPTY)

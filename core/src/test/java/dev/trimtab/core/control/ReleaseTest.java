@@ -236,4 +236,17 @@ class ReleaseTest {
         world.run(Duration.ofMinutes(4));
         assertThat(world.view().syncStatuses().get(World.DNS).hold()).isPresent();
     }
+
+    @Test
+    void foreign_records_of_a_released_name_count_from_their_first_read() {
+        World world = new World().run(Duration.ofSeconds(20));
+        world.interventions()
+                .put(new Intervention.Freeze(
+                        "r1", Optional.of(World.WWW), Intervention.Freeze.Scope.WRITES, world.claim()));
+        world.provider.putForeign(World.WWW, "CNAME legacy.example.net");
+        world.loop().recordsChanged(World.WWW);
+        world.run(Duration.ofMillis(250));
+
+        assertThat(world.view().foreign()).isTrue();
+    }
 }

@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedSet;
@@ -23,7 +24,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** Finds the harm that a live drill does: errors, latency, load at an origin, or missing data about one of them. */
+/** Finds the harm that a live drill does: errors, latency, load at an origin, missing data about these, or steps that pile up. */
 final class DrillGuardrails {
     /**
      * Data about a target that takes the users may be missing for this long: longer than a lost report, shorter than an
@@ -62,6 +63,9 @@ final class DrillGuardrails {
                 .filter(cdn -> names.round().spec().cdns().containsKey(cdn))
                 .forEach(check::errors);
         names.targets(CdnKind.ORIGIN).forEach(check::load);
+        if (run.stage().drains()) {
+            names.names().forEach(check::delays);
+        }
         return check.broken;
     }
 
@@ -97,6 +101,24 @@ final class DrillGuardrails {
                 .filter(limit -> millis > limit.toMillis())
                 .ifPresent(
                         limit -> broken.add(taker + "answers in " + millis + " ms, limit " + limit.toMillis() + " ms"));
+    }
+
+    /** Steps follow the clock. A slow provider would get several in one write, and a busy controller would not see their harm. */
+    private void delays(NameView name) {
+        if (now.isAfter(names.round().asOf(name.spec().name()).plus(UNSEEN_MAX))) {
+            broken.add("Trimtab is overloaded: verdicts are older than " + UNSEEN_MAX.toSeconds() + " s");
+        }
+        Duration limit = run.limits().applied();
+        name.syncStatuses().forEach((provider, status) -> {
+            List<Instant> waiting = name.changes().stream()
+                    .filter(status.acceptedAt()::isBefore)
+                    .filter(at -> !at.isBefore(run.releasedAt()))
+                    .toList();
+            if (waiting.size() > 1 && now.isAfter(Collections.min(waiting).plus(limit))) {
+                broken.add("provider " + provider + " has accepted no step for " + limit.toSeconds()
+                        + " s, and would get several at once");
+            }
+        });
     }
 
     private void errors(CdnId cdn) {

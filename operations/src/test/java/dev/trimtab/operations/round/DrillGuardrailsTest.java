@@ -164,6 +164,30 @@ class DrillGuardrailsTest {
         assertThat(drilled.run().verdict()).contains(Verdict.FAILED);
     }
 
+    @Test
+    void it_stops_before_a_slow_provider_gets_its_whole_ramp_in_one_write() {
+        drilled.start(new Drill.LiveDrain(WWW, A, EVERYWHERE, Duration.ofMinutes(2), HOLD, MAX));
+        world.trouble.providerIsSlow = true;
+        world.run(Duration.ofSeconds(125));
+        world.trouble.providerIsSlow = false;
+
+        assertStopped("provider dns has accepted no step for 60 s, and would get several at once");
+        assertThat(world.provider.applied())
+                .extracting(set -> set.shares().of(A))
+                .containsOnly(5_000);
+    }
+
+    @Test
+    void it_does_not_start_while_a_plan_waits_for_its_turn() {
+        world.trouble.providerIsSlow = true;
+        world.fail(B, FailureClass.STATUS);
+        world.run(Duration.ofSeconds(5));
+
+        assertThat(drilled.preflight(drilled.requested(DRAIN, DrillLimits.USUAL))
+                        .objections())
+                .anyMatch(why -> why.contains("the write waits for its turn"));
+    }
+
     private List<String> figures() {
         return DrillResults.figures(drilled.run()).stream()
                 .map(figure -> figure.what() + ": " + figure.value())

@@ -519,7 +519,7 @@ class SituationsTest {
                             stage.restore(allTo(A));
                             stage.run(20);
                         },
-                        "31 % of the users of www get errors, and all from 10:04:31 UTC on: edge-a has failed since 10:02:10 UTC (status), and an operator has stopped all changes",
+                        "33 % of the users of www get errors, and all from 10:04:30 UTC on: edge-a has failed since 10:02:10 UTC (status), and an operator has stopped all changes",
                         "trimtab resume r1"),
                 new Situation(
                         "release --restore while some users have not left that CDN yet",
@@ -533,7 +533,7 @@ class SituationsTest {
                             stage.restore(allTo(A));
                             stage.run(2);
                         },
-                        "48 % of the users of www get errors, and all from 10:05:11 UTC on",
+                        "49 % of the users of www get errors, and all from 10:05:10 UTC on",
                         "trimtab resume r1"),
                 new Situation(
                         "the same with an edit of our records",
@@ -565,7 +565,7 @@ class SituationsTest {
                             stage.users.foreign = Optional.of(A);
                             stage.run(30);
                         },
-                        "48 % of the users of www get errors, and all from 10:04:31 UTC on: edge-a has failed since 10:02:10 UTC (status), and an operator has stopped all changes",
+                        "50 % of the users of www get errors, and all from 10:04:30 UTC on: edge-a has failed since 10:02:10 UTC (status), and an operator has stopped all changes",
                         "trimtab resume r1"),
                 new Situation(
                         "a few requests fail at one CDN",
