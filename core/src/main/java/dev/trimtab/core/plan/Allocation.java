@@ -295,7 +295,7 @@ final class Allocation {
     private Users byMisses(Users users, CapacityLimits.Limit origin) {
         ToDoubleFunction<CdnId> misses = cdn -> {
             Target to = situation.target(users.region(), cdn);
-            return to.edge() && to.usable() ? origin.cost(users.region(), cdn) : Double.MAX_VALUE;
+            return to.edge() && works(to) ? origin.cost(users.region(), cdn) : Double.MAX_VALUE;
         };
         return users.toward(users.to().stream()
                 .sorted(Comparator.comparingDouble(
@@ -308,10 +308,14 @@ final class Allocation {
         return sum(with(use).move(toWorkingTargets(all)));
     }
 
+    private static boolean works(Target to) {
+        return to.usable() || Failovers.mostlyWorks(to);
+    }
+
     /** Leaves out failing edges, and sorry pages, which have no verdict. */
     private List<Users> toWorkingTargets(List<Users> all) {
         return all.stream()
-                .map(users -> users.onlyTo(situation, Target::usable))
+                .map(users -> users.onlyTo(situation, Allocation::works))
                 .toList();
     }
 

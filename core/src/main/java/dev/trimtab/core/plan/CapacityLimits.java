@@ -458,6 +458,16 @@ public final class CapacityLimits {
                 == 1;
     }
 
+    /** The same for the users who are on origins, in all regions that share its limits. */
+    boolean roomForUsersOfOrigins(Target to) {
+        return of(to).stream().allMatch(limit -> {
+            double more = limit.regions().stream()
+                    .mapToDouble(region -> situation.onOriginsBp(region) * limit.cost(region, to.cdn()))
+                    .sum();
+            return limit.load(situation.published()) + more <= limit.limitBp() * GIVEN_UP_TO;
+        });
+    }
+
     /** The load that targets get above their limits, without cache misses. */
     double overloadBp(Map<RegionId, SortedMap<CdnId, Integer>> shares) {
         return limits.stream()

@@ -31,7 +31,28 @@ record Drains(Situation situation, RegionId region, Planner.Refused refused) imp
                                 && !awaitsVerdict(drain, from, to)
                                 && (drain.overridesLiveEdge() || !bringsManyErrors(from, to))
                                 && !badDetour(from, to));
-        return destinations().faultlessFirst(groups);
+        return destinations().faultlessFirst(groups).stream()
+                .flatMap(equals ->
+                        Allocation.withLast(
+                                List.of(equals), cdn -> keepsItsSteps(situation.target(region, cdn), equals))
+                                .stream())
+                .toList();
+    }
+
+    /** A CDN that returns after a fault takes only the rest, if its equals are healthy edges and one has proven that it carries more. */
+    private boolean keepsItsSteps(Target to, List<CdnId> equals) {
+        List<Target> others = targets()
+                .filter(other -> equals.contains(other.cdn()) && !other.returnsAfterFault())
+                .toList();
+        return to.returnsAfterFault()
+                && others.stream().allMatch(other -> other.availableEdge() && !sharesRoom(other))
+                && others.stream().anyMatch(other -> other.heldBp() > to.heldBp());
+    }
+
+    /** Whether users of another region may need its capacity. */
+    private boolean sharesRoom(Target edge) {
+        return situation.limits().of(edge).stream()
+                .anyMatch(limit -> limit.regions().size() > 1);
     }
 
     /** Whether all targets but drained origins have been down for as long as the sorry page requires. */

@@ -47,7 +47,9 @@ record Failovers(Situation situation, RegionId region, Planner.Refused refused) 
                         other -> (mostlyWorks(other) && edgesAwaitedUntil(other).isEmpty())
                                 || (betterThanNothing(other)
                                         && mostPass(other.verdict().evidence().present())),
-                        other -> other.in() || (other.healthy() && other.rested()));
+                        other -> other.in()
+                                || other.is(Verdict.State.ORIGIN_FAULT)
+                                || (other.healthy() && other.rested()));
         return Departure.of(
                 page,
                 page.heldBp(),
@@ -105,9 +107,29 @@ record Failovers(Situation situation, RegionId region, Planner.Refused refused) 
     }
 
     /** Whether a target serves users better than a sorry page. */
-    private static boolean mostlyWorks(Target target) {
+    static boolean mostlyWorks(Target target) {
+        if (target.is(Verdict.State.ORIGIN_FAULT)) {
+            return servesMostPagesOfOrigin(target);
+        }
+
         ProbeCounts newest = target.verdict().evidence().fresh();
         return !target.sorryPage() && target.usable() && (newest.probes() == 0 || mostPass(newest));
+    }
+
+    /** The verdict ORIGIN_FAULT does not say how many requests fail. Each failure counts as one of a page, because cached objects may pass. */
+    private static boolean servesMostPagesOfOrigin(Target edge) {
+        Evidence evidence = edge.verdict().evidence();
+        // A standby waits like the origin, because an edge with a weight may follow.
+        Duration wait = edge.standby() ? EDGES_FOLLOW : Duration.ZERO;
+        double half = HALF * edge.applicationProbesRatio();
+        return evidence.last().ratio() < half
+                && evidence.present().tailBelow(half) < MOSTLY_ALPHA
+                && edge.situation()
+                        .probed(edge.region())
+                        .anyMatch(origin -> !origin.edge()
+                                && origin.usable()
+                                && edge.situation()
+                                        .reached(origin.verdict().sameUseSince().plus(wait)));
     }
 
     private static boolean mostPass(ProbeCounts probes) {

@@ -157,11 +157,19 @@ final class Goals {
                 .filter(other ->
                         other.weight() > 0 && !other.leaving() && !other.cdn().equals(target.cdn()))
                 .toList();
+        // Users on an origin would wait as long as it is degraded. So a limited or slow edge may take them, too.
+        boolean strands =
+                situation.originStandsIn(target.region()) && target.returns().limitByHealthBp() == 0;
+        Predicate<Target> takes = other -> takesAnyShare(other)
+                || (strands
+                        && other.returns().limitByHealthBp() > 0
+                        && !other.showsErrors()
+                        && other.canEmptyOrigins());
         return (!target.healthy()
                         || SignalGate.limitUnknown(target)
                         || situation.limits().full(target))
                 && !others.isEmpty()
-                && others.stream().allMatch(other -> other.heldBp() >= other.configuredBp() && takesAnyShare(other));
+                && others.stream().allMatch(other -> other.heldBp() >= other.configuredBp() && takes.test(other));
     }
 
     /** An edge with a limit does not: its room may be needed in another region. */
@@ -175,10 +183,12 @@ final class Goals {
 
     /** The largest share of a target without a return. A standby takes the users of an origin in steps. */
     int mayGain(Target to) {
-        if (!to.in()
-                || !to.healthy()
-                || signal(to).isPresent()
-                || NewOutage.missingProof(to).isPresent()) {
+        int byHealth = to.in() ? to.returns().limitByHealthBp() : 0;
+        return byHealth == 0 ? 0 : Math.min(byHealth, mayGainIfHealthy(to));
+    }
+
+    private int mayGainIfHealthy(Target to) {
+        if (signal(to).isPresent() || NewOutage.missingProof(to).isPresent()) {
             return 0;
         }
         if (to.weight() == 0) {

@@ -30,12 +30,13 @@ record Overflow(Situation situation, RegionId region, Planner.Refused refused) {
     }
 
     private List<List<CdnId>> othersThan(Target full, Recovered recovered) {
-        if (situation.pinned(region) || !full.usable()) {
+        if (situation.pinned(region) || full.unhealthy()) {
             return List.of();
         }
         boolean approved =
                 recovered == Recovered.IF_APPROVED || situation.failback().mode() != FailbackSpec.Mode.MANUAL;
         double tolerated = toleratedFailureRatio(recovered);
+        boolean overload = recovered == Recovered.ALLOWED || recovered == Recovered.IF_APPROVED;
         Predicate<Target> works = to -> to.healthy()
                 || (to.in() && to.returns().withoutErrors())
                 || to.returns().takesOverflowBelow(tolerated)
@@ -54,7 +55,7 @@ record Overflow(Situation situation, RegionId region, Planner.Refused refused) {
                 .ranked(
                         to -> !to.cdn().equals(full.cdn())
                                 && !to.sorryPage()
-                                && works.test(to)
+                                && ((full.usable() && works.test(to)) || (overload && sameErrors(full, to)))
                                 && !NewOutage.mayBeUnnoticedAt(to)
                                 && !sharesFaultOfOtherRegion(to)
                                 && !(recovered == Recovered.RESTED
@@ -64,6 +65,16 @@ record Overflow(Situation situation, RegionId region, Planner.Refused refused) {
                         to -> to.healthy()
                                 && (to.in() || to.returning())
                                 && SignalGate.errors(to).isEmpty());
+    }
+
+    /** Whether two edges fail only because their origin does. Users are then no worse off at the other one, whatever the verdicts are. */
+    private boolean sameErrors(Target full, Target to) {
+        return !situation.oneAnswer()
+                && (to.in() || to.returning())
+                && !to.ending()
+                && OriginErrors.mayExplain(full)
+                && OriginErrors.explain(to)
+                && SignalGate.errorRatio(to) < SignalGate.errorRatio(full) + TargetComparison.GAIN_MIN;
     }
 
     /** Whether a CDN is down in another region, and may fail as often here. With intermittent errors, the verdicts differ by chance. */
@@ -84,11 +95,13 @@ record Overflow(Situation situation, RegionId region, Planner.Refused refused) {
         };
     }
 
-    /** Whether users of the failing targets could go there directly. They must not reach it through a full target without proof. */
+    /** Whether users of failing targets and sorry pages could go there directly. They must not reach it through a full target without proof. */
     private boolean betterThanFailing(Target to) {
         return situation
                 .targets(region)
-                .filter(from -> from.unhealthy() && from.heldBp() > 0)
-                .allMatch(from -> TargetComparison.clearlyBetter(from.verdict(), to.verdict()));
+                .filter(from -> (from.unhealthy() || from.sorryPage()) && from.heldBp() > 0)
+                .allMatch(from -> from.sorryPage()
+                        ? Failovers.mostlyWorks(to)
+                        : TargetComparison.clearlyBetter(from.verdict(), to.verdict()));
     }
 }

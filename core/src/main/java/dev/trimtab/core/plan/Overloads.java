@@ -86,16 +86,14 @@ record Overloads(Situation situation, CapacityLimits limits) {
 
     /** Within each group, a CDN that returns after a fault comes last. So it keeps to its steps while its equals have room. */
     private List<List<CdnId>> returningLast(RegionId region, List<List<CdnId>> groups) {
-        Predicate<CdnId> returns = cdn -> {
-            Target to = situation.target(region, cdn);
-            return to.returning() && to.remembered().afterFault();
-        };
-        return Allocation.withLastInEach(groups, returns);
+        return Allocation.withLastInEach(
+                groups, cdn -> situation.target(region, cdn).returnsAfterFault());
     }
 
     /** Whether a target takes users only of one that is above its limit, not of one that is in its reserve. */
     private static boolean onlyForOverload(Target to) {
         return !to.edge()
+                || !to.usable()
                 || !to.rested()
                 || (!to.in() && !to.returns().open())
                 || (to.failsPartly() && !to.returns().withoutErrors())

@@ -4,7 +4,9 @@ import dev.trimtab.core.health.Evidence;
 import dev.trimtab.core.health.Verdict;
 import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.name.Shares;
+import java.time.Instant;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
@@ -22,7 +24,15 @@ record PartialMoves(Situation situation, RegionId region, Planner.Refused refuse
 
     @Override
     public Optional<Departure> from(Target from) {
-        return reliefDue(from) ? relief(from) : Optional.empty();
+        return relief(from).flatMap(due -> {
+            Optional<String> pause = pauseEnds(from)
+                    .filter(any -> due.stays().isEmpty())
+                    .map(end ->
+                            from + " gives up no users" + PlanReasons.until(end) + " (pause between partial moves)");
+            return pause.isEmpty()
+                    ? Optional.of(due)
+                    : Departure.of(from, due.users().bp(), List.of(), () -> pause);
+        });
     }
 
     /** Limits what a partial move gives a CDN in its hold-down. Its step depends on its own share, not on those of the others. */
@@ -42,14 +52,17 @@ record PartialMoves(Situation situation, RegionId region, Planner.Refused refuse
     }
 
     /**
-     * Whether the pause since the last partial move has passed. All regions share it, so that one fault needs few writes. Users who
-     * get errors do not wait after a move away from another CDN.
+     * The end of the pause since the last partial move. All regions share it, so that one fault needs few writes. Users who
+     * get errors do not wait after a move away from another CDN, or one for latency in another region.
      */
-    private boolean reliefDue(Target from) {
+    private Optional<Instant> pauseEnds(Target from) {
         return situation.allTargets().stream()
-                .filter(other -> !from.failsPartly() || other.cdn().equals(from.cdn()))
-                .noneMatch(other ->
-                        other.state() instanceof TargetState.Eased last && situation.justStepped(last.steppedAt()));
+                .filter(other -> !from.failsPartly()
+                        || (other.cdn().equals(from.cdn()) && !other.returns().reducedForLatency()))
+                .flatMap(other -> other.state() instanceof TargetState.Eased last
+                        ? situation.pauseEnds(last.steppedAt()).stream()
+                        : Stream.empty())
+                .max(Instant::compareTo);
     }
 
     /**

@@ -401,6 +401,7 @@ public final class Planner {
         boolean minor = why == Why.RELIEF
                 && !situation.oneAnswer()
                 && leaving.stream()
+                        .filter(users -> !users.to().isEmpty())
                         .map(users -> users.source(situation))
                         .allMatch(from -> !from.lastDayBegun() && (!from.failsPartly() || relievesFullEdge(from)));
         return minor ? CapacityLimits.Use.WITH_RESERVE : situation.use();

@@ -220,7 +220,7 @@ final class ReturnConditions {
         Duration most = target.state() instanceof TargetState.Eased ? failback.holdDown() : failback.stepEvery();
         Instant latest = target.state().returnsAt().map(over -> over.plus(most)).orElse(Instant.MIN);
         return situation.regions().stream()
-                .filter(other -> !other.equals(target.region()))
+                .filter(other -> !other.equals(target.region()) && !situation.pinned(other))
                 .flatMap(other -> situation.target(other, target.cdn()).state().returnsAt().stream())
                 .filter(at -> !situation.reached(at) && !at.isAfter(latest))
                 .max(Instant::compareTo);
@@ -318,6 +318,14 @@ final class ReturnConditions {
     /** Whether its verdict lets users return. */
     boolean healthyEnough() {
         return target.healthy() || slowButNeeded() || relievesFailingOrigin();
+    }
+
+    /** The largest share that its health allows. One that is not HEALTHY takes only the users of origins: others would leave it again. */
+    int limitByHealthBp() {
+        if (target.healthy()) {
+            return Shares.WHOLE;
+        }
+        return works() ? target.heldBp() + situation.onOriginsBp(target.region()) : 0;
     }
 
     /** Whether users are on an origin, and its errors are the only ones of this edge. They may end only when users leave it. */
@@ -470,7 +478,7 @@ final class ReturnConditions {
     }
 
     /**
-     * Whether an edge is only slow, users are on an origin that is not much faster, and no healthy edge can take them. Their load
+     * Whether an edge is only slow, users are on an origin that is not much faster, and no better edge can take them. Their load
      * on the origin may be what slows the edges, so waiting would never end.
      */
     private boolean slowButNeeded() {
@@ -484,7 +492,14 @@ final class ReturnConditions {
                 && situation
                         .probed(target.region())
                         .noneMatch(other ->
-                                other.availableEdge() && !situation.limits().full(other));
+                                (other.availableEdge() && !situation.limits().full(other)) || fasterAlternative(other));
+    }
+
+    /** Whether another slow edge can take those users, and they would leave this one for it. */
+    private boolean fasterAlternative(Target other) {
+        return other.returns().slowEdge()
+                && TargetComparison.gains(target.verdict(), other.verdict())
+                && other.canEmptyOrigins();
     }
 
     /** What the users who left the CDN wait for, and until when; empty when none wait. */

@@ -4,6 +4,7 @@ import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.name.Shares;
 import dev.trimtab.core.plan.Planner.Proposal;
 import dev.trimtab.core.plan.Planner.Refused;
+import dev.trimtab.core.spec.Automation;
 import dev.trimtab.core.spec.FailbackSpec;
 import java.util.List;
 import java.util.Optional;
@@ -39,7 +40,7 @@ record ReturnSteps(Situation situation, CapacityLimits limits, Goals goals, BiCo
                 situation.oneAnswer() ? Shares.WHOLE : situation.name().limits().returnPerChangeBp();
         ToIntFunction<Target> others = to -> refused.refuses(to) ? 0 : goals.mayGain(to);
         Plan together = stepSparingFullEdges(base, allowed, growing, others);
-        Plan next = heldByOrigin(base, together) ? nextStep(base, allowed, growing, none -> 0) : together;
+        Plan next = heldByOrigin(base, together) ? stepAtFullOrigin(base, allowed, growing) : together;
         // A CDN in its reserve gets users back only if others leave it, or if the goal needs the reserve.
         for (CapacityLimits.Limit limit : limits.exceeded(base)) {
             List<Target> held = growing.stream().filter(limit::appliesTo).toList();
@@ -56,8 +57,8 @@ record ReturnSteps(Situation situation, CapacityLimits limits, Goals goals, BiCo
                         next,
                         most <= CapacityLimits.TRICKLE_BP ? CapacityLimits.Use.HEADROOM : CapacityLimits.Use.NORMAL);
         // A capacity does not make a step small.
-        boolean small = fit.part() < 1
-                && (situation.oneAnswer() || most * fit.part() < Math.min(Goals.MORE_BP, allowed) || growsSoon(fit));
+        int leastBp = Math.min(Goals.MORE_BP, allowed);
+        boolean small = fit.part() < 1 && (situation.oneAnswer() || most * fit.part() < leastBp || growsSoon(fit));
         Optional<CapacityLimits.Limit> full = (begins
                         ? fullEvenWith(others, base, growing)
                         : Optional.<CapacityLimits.Limit>empty())
@@ -65,17 +66,24 @@ record ReturnSteps(Situation situation, CapacityLimits limits, Goals goals, BiCo
         if (full.isPresent()) {
             return withoutFull(refused, which, full.get(), growing);
         }
-        Plan plan = base.toward(next, fit.part());
+        boolean manual = begins && situation.failback().mode() == FailbackSpec.Mode.MANUAL;
+        Plan plan = base.toward(next, partToOffer(fit, (double) leastBp / most, manual));
         if (takesAwaitedRoom(base, plan)) {
             note(growing, to -> "a return waits until users have left a failing target or a sorry page");
             return Optional.empty();
         }
-        String asks = begins && situation.failback().mode() == FailbackSpec.Mode.MANUAL ? Goals.ASKS_FIRST : "";
+        String asks = manual ? Goals.ASKS_FIRST : "";
         note(
                 growing.stream().filter(to -> to.shareIn(plan) > to.heldBp()).toList(),
                 to -> to + " returns in steps, this step to " + Shares.percent(to.shareIn(plan)) + " of "
                         + Shares.percent(goals.fullBp(to)) + asks);
         return Proposal.of(situation, Why.RETURN, base, plan, begins);
+    }
+
+    /** An operator approves exact shares. So a step that a changing limit shortens is rounded down to whole units. */
+    private double partToOffer(CapacityLimits.Fit fit, double unit, boolean manual) {
+        boolean asks = manual || situation.name().automation() == Automation.RECOMMEND;
+        return asks && fit.by().filter(limits::drifts).isPresent() ? Math.floor(fit.part() / unit) * unit : fit.part();
     }
 
     /** Whether an origin allows less than half a step, while caches still fill with the users of the last one. */
@@ -122,6 +130,29 @@ record ReturnSteps(Situation situation, CapacityLimits limits, Goals goals, BiCo
                 && base.moved(step) * fit.part() < Goals.MORE_BP;
     }
 
+    /** The step without other targets. If that is too much, one cold cache gets its first percent: it would never warm up otherwise. */
+    private Plan stepAtFullOrigin(Plan base, int allowed, List<Target> growing) {
+        Plan alone = nextStep(base, allowed, growing, none -> 0);
+        if (situation.oneAnswer() || base.moved(alone) <= CapacityLimits.TRICKLE_BP || !heldByOrigin(base, alone)) {
+            return alone;
+        }
+        return growing.stream()
+                .filter(Target::cacheUnused)
+                .sorted(Target.PREFERRED.reversed())
+                .map(cold -> goals.shares()
+                        .from(
+                                base,
+                                allowed,
+                                to -> to.cdn().equals(cold.cdn()) && growing.contains(to)
+                                        ? Math.min(step(to), CapacityLimits.TRICKLE_BP)
+                                        : 0,
+                                Target::usable))
+                .filter(warming ->
+                        base.moved(warming) > 0 && goals.part(base, warming, CapacityLimits.Use.HEADROOM) == 1)
+                .findFirst()
+                .orElse(alone);
+    }
+
     /** An edge that stays full gets no users along with a step, unless the step needs that exchange. They would have to leave it again. */
     private Plan stepSparingFullEdges(Plan base, int allowed, List<Target> growing, ToIntFunction<Target> others) {
         Plan step = nextStep(base, allowed, growing, others);
@@ -166,8 +197,7 @@ record ReturnSteps(Situation situation, CapacityLimits limits, Goals goals, BiCo
                 first
                         ? situation.failback().firstStepBp()
                         : to.heldBp() + situation.failback().stepMaxBp());
-        // A CDN that is not healthy takes only the users of origins. Those of a healthy CDN would leave it again.
-        return to.healthy() ? next : Math.min(next, to.heldBp() + situation.onOriginsBp(to.region()));
+        return Math.min(next, to.returns().limitByHealthBp());
     }
 
     /**

@@ -431,7 +431,7 @@ public record Situation(
                 && target.weight() > 0
                 && target.edge()
                 && !pinned(target.region())
-                && target.healthy()
+                && target.returns().limitByHealthBp() > 0
                 && (!oneAnswer() || displacedByOperator(target));
     }
 

@@ -177,7 +177,8 @@ record Target(Situation situation, RegionId region, CdnId cdn) {
                 && Math.max(evidence.last().ratio(), evidence.present().ratio()) <= applicationProbesRatio() / 2;
     }
 
-    private double applicationProbesRatio() {
+    /** The part of an edge's probes that fetch pages. */
+    double applicationProbesRatio() {
         return situation.spec().probes().values().stream()
                 .filter(probe -> situation.name().probes().contains(probe.id()))
                 .map(ProbeSpec::kind)
@@ -224,6 +225,19 @@ record Target(Situation situation, RegionId region, CdnId cdn) {
         return faultless() && SignalGate.holds(this).isEmpty();
     }
 
+    /** Whether it is an edge in use that no capacity, rule or signal keeps from taking all users of origins. Health does not count here. */
+    boolean canEmptyOrigins() {
+        return edge()
+                && in()
+                && !ending()
+                && !drained()
+                && barred().isEmpty()
+                && SignalGate.holds(this).isEmpty()
+                && situation.spec().safetyRules().stream()
+                        .noneMatch(rule -> rule.cdn().equals(Optional.of(cdn)))
+                && situation.limits().roomForUsersOfOrigins(this);
+    }
+
     /** A network in which it is down for all agents. */
     Optional<Network> downIn() {
         TreeMap<Network, Boolean> down = new TreeMap<>();
@@ -262,6 +276,10 @@ record Target(Situation situation, RegionId region, CdnId cdn) {
 
     boolean returning() {
         return state() instanceof TargetState.Returning;
+    }
+
+    boolean returnsAfterFault() {
+        return returning() && remembered().afterFault();
     }
 
     /** Whether it is in use, or its hold-down is over and its users return or are about to. */

@@ -146,4 +146,19 @@ class ApprovalsTest {
                 end 55m
                 """)).containsEntry("a", 1_000);
     }
+
+    @Test
+    void a_step_that_the_origin_shortens_can_be_approved_while_the_cache_warms_up() {
+        assertThat(lastShares("""
+                settings default automation=recommend
+                edge a weight=100 warm=93% cold=40%
+                edge b warm=93% cold=40%
+                origin o capacity=10%
+                0s approve
+                1m weight b 100
+                2m approve
+                13m approve
+                end 14m
+                """)).containsEntry("b", 600);
+    }
 }

@@ -208,4 +208,33 @@ class ColdCachesTest {
                 end 19m
                 """)).containsEntry("a", 100);
     }
+
+    @Test
+    void two_cold_caches_get_their_first_percent_one_after_the_other() {
+        assertThat(lastShares("""
+                settings default
+                edge a weight=50 warm=92% cold=40%
+                edge b weight=50 warm=92% cold=40%
+                edge c weight=50 warm=92% cold=40%
+                origin o capacity=10%
+                1m fail a 100% *
+                1m fail b 100% *
+                3m fail a 0% *
+                3m fail b 0% *
+                end 30m
+                """)).containsEntry("a", 100).containsEntry("b", 100);
+    }
+
+    @Test
+    void a_first_step_that_the_origin_cannot_carry_shrinks_to_one_percent() {
+        assertThat(lastShares("""
+                settings default firstStep=10
+                edge a weight=50 warm=93% cold=40%
+                edge b weight=50 warm=93% cold=40%
+                origin o capacity=10%
+                1m fail a 100% *
+                3m fail a 0% *
+                end 25m
+                """)).containsEntry("a", 100);
+    }
 }

@@ -394,4 +394,63 @@ class DrainsTest {
                 end 7m
                 """)).containsOnlyKeys("s");
     }
+
+    @Test
+    void a_recovered_cdn_keeps_its_steps_while_another_one_has_room_for_drained_users() {
+        assertThat(lastShares("""
+                settings default
+                edge a weight=50
+                edge b weight=50
+                edge c weight=100
+                1m fail a 100% *
+                2m fail a 0% *
+                23m drain d c * until 1h
+                end 24m
+                """)).containsEntry("a", 100).containsEntry("b", 9_900);
+    }
+
+    @Test
+    void drained_users_do_not_avoid_a_returning_cdn_for_a_slow_one() {
+        assertThat(lastShares("""
+                settings default
+                edge a weight=50
+                edge b weight=50
+                edge c weight=100
+                1m fail a 100% *
+                2m fail a 0% *
+                33m slow b 800% *
+                35m drain d c * until 2h
+                end 36m
+                """)).extractingByKey("b").matches(bp -> bp <= 5_000);
+    }
+
+    @Test
+    void drained_users_do_not_avoid_a_returning_cdn_for_the_origin() {
+        assertThat(lastShares("""
+                settings default
+                edge a weight=50
+                edge b weight=40
+                origin o weight=10
+                1m fail a 100% *
+                2m fail a 0% *
+                44m drain d b * until 2h
+                end 45m
+                """)).extractingByKey("o").matches(bp -> bp < 2_000);
+    }
+
+    @Test
+    void drained_users_spare_no_returning_cdn_at_the_cost_of_another_region() {
+        assertThat(lastSharesIn("de", """
+                settings default
+                region de 50%
+                edge a weight=40
+                edge b weight=20 capacity=80%
+                edge c weight=40
+                origin o
+                1m fail a 100% *
+                2m fail a 0% default
+                29m drain d c * until 2h
+                end 30m
+                """)).containsOnlyKeys("b");
+    }
 }

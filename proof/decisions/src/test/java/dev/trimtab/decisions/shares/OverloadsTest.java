@@ -326,4 +326,36 @@ class OverloadsTest {
                 .isNotEmpty()
                 .allSatisfy(answer -> assertThat(answer.bp()).containsEntry("b", 3_000));
     }
+
+    @Test
+    void errors_of_the_origin_do_not_keep_users_on_an_overloaded_edge() {
+        assertThat(lastShares("""
+                settings default networks=5
+                edge a weight=50 capacity=60%
+                edge b weight=50
+                origin o capacity=20%
+                1m fail a 6% *
+                1m fail b 6% *
+                1m fail o 6% *
+                40m demand 200%
+                seed 3
+                end 41m
+                """)).containsEntry("a", 2_850).containsOnlyKeys("a", "b");
+    }
+
+    @Test
+    void a_returning_cdn_with_the_errors_of_the_origin_relieves_an_overload() {
+        assertThat(lastShares("""
+                settings default
+                edge a weight=50 capacity=99%
+                edge b weight=50
+                origin o capacity=20%
+                1m drain d b * until 5m
+                11m fail a 13% *
+                11m fail b 13% *
+                11m fail o 13% *
+                20m demand 200%
+                end 25m
+                """)).extractingByKey("a").matches(bp -> bp < 5_000);
+    }
 }

@@ -1,6 +1,7 @@
 package dev.trimtab.decisions.shares;
 
 import static dev.trimtab.decisions.shares.Runs.lastShares;
+import static dev.trimtab.decisions.shares.Runs.lastSharesIn;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Map;
@@ -268,5 +269,30 @@ class PartialFaultsTest {
                 seed 3
                 end 32m
                 """)).containsOnlyKeys("b");
+    }
+
+    @Test
+    void users_with_errors_do_not_wait_after_a_move_for_latency_in_another_region() {
+        assertThat(lastSharesIn("de", """
+                settings default
+                region de 50%
+                edge a weight=50
+                edge b weight=50
+                1m slow a 800% default
+                2m fail a 17% de
+                seed 2
+                end 6m
+                """)).containsEntry("a", 4_000);
+    }
+
+    @Test
+    void the_reason_names_the_pause_between_partial_moves_and_its_end() {
+        assertThat(Runs.run("""
+                settings default
+                edge a weight=50
+                edge b weight=50
+                1m slow a 800% *
+                end 4m
+                """).toString()).contains("10:06:45Z (pause between partial moves)");
     }
 }

@@ -2,6 +2,7 @@ package dev.trimtab.decisions.shares;
 
 import static dev.trimtab.decisions.shares.Runs.lastShares;
 import static dev.trimtab.decisions.shares.Runs.lastSharesAt;
+import static dev.trimtab.decisions.shares.Runs.lastSharesIn;
 import static dev.trimtab.decisions.shares.Runs.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -313,5 +314,50 @@ class PinsTest {
                 7m slow a 100% *
                 end 11m
                 """)).containsEntry("a", 100);
+    }
+
+    @Test
+    void after_a_pin_users_leave_a_slow_origin_for_a_slow_edge_in_steps() {
+        assertThat(lastShares("""
+                settings default
+                edge a weight=50
+                edge b weight=50
+                origin o capacity=60%
+                1m pin p * a=50%,o=50% until 10m
+                3m slow a 200% *
+                3m slow b 200% *
+                3m slow o 300% *
+                end 16m
+                """)).containsEntry("b", 1_100);
+    }
+
+    @Test
+    void after_a_pin_users_leave_the_origin_for_an_edge_that_shares_its_errors() {
+        assertThat(lastShares("""
+                settings default
+                edge a weight=50
+                edge b weight=50
+                origin o capacity=60%
+                1m pin p * a=50%,o=50% until 20m
+                3m fail a 10% *
+                3m fail b 10% *
+                3m fail o 10% *
+                end 24m
+                """)).doesNotContainKey("o");
+    }
+
+    @Test
+    void a_return_does_not_wait_for_a_pinned_region() {
+        assertThat(lastSharesIn("default", """
+                settings default
+                region de 50%
+                edge a weight=50
+                edge b weight=50
+                1m slow a 800% *
+                12m slow a 100% default
+                15m pin p de b=100% until 3h
+                30m slow a 100% de
+                end 34m
+                """)).containsEntry("a", 3_500);
     }
 }

@@ -1,5 +1,6 @@
 package dev.trimtab.decisions.shares;
 
+import static dev.trimtab.decisions.shares.Runs.allShares;
 import static dev.trimtab.decisions.shares.Runs.lastShares;
 import static dev.trimtab.decisions.shares.Runs.lastSharesIn;
 import static dev.trimtab.decisions.shares.Runs.run;
@@ -382,5 +383,122 @@ class SlowCdnsTest {
                 24m fail a 0% *
                 end 46m
                 """)).containsEntry("b", 1_500);
+    }
+
+    @Test
+    void after_a_peak_users_leave_a_slow_origin_for_slow_edges() {
+        assertThat(lastShares("""
+                settings default
+                edge a weight=50 capacity=60%
+                edge b weight=50 capacity=60%
+                origin o capacity=40%
+                1m demand 150%
+                3m slow a 200% *
+                3m slow b 200% *
+                3m slow o 300% *
+                15m demand 80%
+                end 17m
+                """)).containsOnlyKeys("a", "b");
+    }
+
+    @Test
+    void users_on_the_origin_do_not_wait_for_a_slow_edge_while_a_limited_one_has_room() {
+        assertThat(lastShares("""
+                settings default
+                edge a weight=50 capacity=80%
+                edge b weight=50 capacity=80%
+                origin o capacity=80%
+                1m demand 200%
+                3m slow b 800% *
+                15m demand 60%
+                end 19m
+                """)).containsOnlyKeys("a", "b");
+    }
+
+    @Test
+    void users_of_the_origin_go_to_the_faster_of_two_slow_edges() {
+        assertThat(allShares("""
+                settings default
+                edge a weight=50 capacity=80%
+                edge b weight=50 capacity=80%
+                origin o capacity=80%
+                1m demand 200%
+                3m slow a 300% *
+                3m slow b 1000% *
+                3m slow o 800% *
+                15m demand 100%
+                end 19m
+                """))
+                .filteredOn(shares -> !shares.containsKey("o"))
+                .element(1)
+                .isEqualTo(Map.of("a", 6_200, "b", 3_800));
+    }
+
+    @Test
+    void a_faster_edge_without_room_for_the_users_of_the_origin_stops_no_return() {
+        assertThat(lastShares("""
+                settings default
+                edge a weight=50 capacity=60%
+                edge b weight=50
+                origin o
+                1m fail b 100% *
+                3m fail b 0% *
+                3m slow a 300% *
+                3m slow b 900% *
+                3m slow o 900% *
+                10m demand 92%
+                end 25m
+                """)).containsKey("b");
+    }
+
+    @Test
+    void a_faster_edge_that_a_rule_limits_stops_no_return() {
+        assertThat(lastShares("""
+                settings default
+                edge a weight=50 atMost=50%
+                edge b weight=50
+                origin o
+                1m fail b 100% *
+                3m fail b 0% *
+                3m slow a 300% *
+                3m slow b 900% *
+                3m slow o 900% *
+                end 25m
+                """)).containsKey("b");
+    }
+
+    @Test
+    void a_faster_edge_that_a_signal_holds_stops_no_return() {
+        assertThat(lastShares("""
+                settings default
+                edge a weight=50 capacity=50%
+                edge b weight=50
+                origin o
+                1m fail b 100% *
+                3m fail b 0% *
+                3m slow a 300% *
+                3m slow b 900% *
+                3m slow o 900% *
+                8m signal a 20%
+                10m capacity a 100%
+                end 25m
+                """)).containsKey("b");
+    }
+
+    @Test
+    void a_changing_demand_moves_no_users_from_the_origin_through_a_full_edge_to_a_slow_one() {
+        assertThat(lastShares("""
+                settings default
+                edge a weight=50 capacity=60%
+                edge b weight=50 capacity=60%
+                origin o
+                1m demand 200%
+                3m slow b 1000% *
+                15m demand 100%
+                20m demand 104%
+                25m demand 96%
+                30m demand 104%
+                end 32m
+                """)).containsEntry("b", 2_850);
     }
 }

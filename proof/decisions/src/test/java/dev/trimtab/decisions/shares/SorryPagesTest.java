@@ -216,4 +216,79 @@ class SorryPagesTest {
                 end 5m
                 """)).containsOnlyKeys("b");
     }
+
+    @Test
+    void users_leave_for_an_edge_whose_origin_answers_most_requests() {
+        assertThat(lastShares("""
+                settings default
+                edge a weight=50
+                edge b weight=50
+                origin o capacity=20%
+                static s
+                1m fail a 100% *
+                1m fail b 100% *
+                1m fail o 100% *
+                15m fail a 30% *
+                15m fail b 30% *
+                15m fail o 30% *
+                seed 2
+                end 19m
+                """)).doesNotContainKeys("s", "o");
+    }
+
+    @Test
+    void users_stay_while_the_origin_of_the_edges_fails_most_requests() {
+        assertThat(lastShares("""
+                settings default
+                edge a weight=50
+                edge b weight=50
+                origin o capacity=20%
+                static s
+                1m fail a 100% *
+                1m fail b 100% *
+                1m fail o 100% *
+                15m fail a 70% *
+                15m fail b 70% *
+                15m fail o 70% *
+                seed 2
+                end 25m
+                """)).containsOnlyKeys("s");
+    }
+
+    @Test
+    void an_edge_with_the_errors_of_its_origin_comes_before_that_origin() {
+        assertThat(lastShares("""
+                settings default
+                edge a weight=100
+                edge b
+                origin o
+                static s
+                1m fail a 100% *
+                1m fail b 100% *
+                1m fail o 100% *
+                15m fail a 20% *
+                15m fail b 20% *
+                15m fail o 20% *
+                seed 14
+                end 20m
+                """)).containsOnlyKeys("a");
+    }
+
+    @Test
+    void a_standby_with_the_errors_of_its_origin_waits_for_the_edge_with_a_weight() {
+        assertThat(lastShares("""
+                settings default
+                edge a weight=100
+                edge b
+                origin o capacity=20%
+                static s
+                1m fail a 100% *
+                1m fail b 100% *
+                1m fail o 100% *
+                15m fail a 20% *
+                15m fail b 20% *
+                15m fail o 20% *
+                end 20m
+                """)).containsOnlyKeys("a");
+    }
 }
