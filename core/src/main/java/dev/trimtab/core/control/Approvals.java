@@ -3,6 +3,7 @@ package dev.trimtab.core.control;
 import dev.trimtab.core.name.ClockSkewGuard;
 import dev.trimtab.core.name.SteeredName;
 import dev.trimtab.core.plan.Plan;
+import dev.trimtab.core.records.Generation;
 import dev.trimtab.core.safety.Decision;
 import java.time.Duration;
 import java.time.Instant;
@@ -21,8 +22,15 @@ final class Approvals {
 
     private final Map<SteeredName, Approval> byName = new ConcurrentHashMap<>();
 
-    /** @param interruptedAt since when the decision is about other shares */
-    private record Approval(String digest, Optional<Instant> interruptedAt) {}
+    /**
+     * @param interruptedAt since when the decision is about other shares
+     * @param waitingGeneration the plan's generation while it waits for providers; a drain or pin may wait on top of it
+     */
+    private record Approval(String digest, Optional<Instant> interruptedAt, Optional<Generation> waitingGeneration) {
+        Approval(String digest, Optional<Instant> interruptedAt) {
+            this(digest, interruptedAt, Optional.empty());
+        }
+    }
 
     /** Safe for use by any thread. */
     void put(SteeredName name, String digest) {
@@ -42,6 +50,11 @@ final class Approvals {
         byName.keySet().retainAll(configured);
     }
 
+    /** The waiting plans of a name were withdrawn. Its approval now lasts only if the same shares are decided again. */
+    void withdrawn(SteeredName name) {
+        byName.computeIfPresent(name, (same, approval) -> new Approval(approval.digest(), approval.interruptedAt()));
+    }
+
     /** Notes the result of a step, and returns whether it ends the approval that the step has used. */
     boolean endsAfter(StepInput step, Reconciler.Result result) {
         SteeredName name = step.name().name();
@@ -56,17 +69,30 @@ final class Approvals {
 
     private static Optional<Approval> next(Approval approval, StepInput step, Reconciler.Result result) {
         String digest = approval.digest();
+        Optional<Generation> waiting =
+                WaitingPlan.waitsForProviders(digest, result.state().memory(), step)
+                        ? Optional.of(result.state().memory().generation())
+                        : approval.waitingGeneration().filter(plan -> unwritten(plan, step));
+        if (waiting.isPresent()) {
+            return Optional.of(new Approval(digest, Optional.empty(), waiting));
+        }
         Decision decision = result.decision();
         boolean held = decision.holds() || decision.disposition() == Decision.Disposition.STAND_BY;
         boolean wanted = decision.wanted().map(Plan::digest).equals(Optional.of(digest));
-        if ((held && wanted)
-                || WaitingPlan.waitsForProviders(digest, result.state().memory(), step)) {
+        if (held && wanted) {
             return Optional.of(new Approval(digest, Optional.empty()));
         }
         Instant since = approval.interruptedAt().orElse(step.now());
         return held && !tooLong(since, step.now())
                 ? Optional.of(new Approval(digest, Optional.of(since)))
                 : Optional.empty();
+    }
+
+    /** Only the leader that has accepted a plan knows whether it was withdrawn. */
+    private static boolean unwritten(Generation plan, StepInput step) {
+        return step.fence().equals(Optional.of(plan.fence()))
+                && step.records().statuses().values().stream()
+                        .allMatch(status -> status.generation().compareTo(plan) < 0);
     }
 
     private static boolean tooLong(Instant interruptedAt, Instant now) {

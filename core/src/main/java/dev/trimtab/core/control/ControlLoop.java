@@ -408,6 +408,7 @@ public final class ControlLoop {
         states.put(name, result.state(), input.lease().isPresent());
         recentMoves.note(name, result.decision());
         if (withdraws(candidate, known)) {
+            approvals.withdrawn(name);
             Plan restored = candidate.state().current().orElseThrow();
             ports.events().accept(StepEvents.withdrawn(name, known.memory().generation(), restored, input.now()));
         }

@@ -12,6 +12,7 @@ import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.name.Shares;
 import dev.trimtab.core.port.WriteLanes.Urgency;
+import dev.trimtab.core.safety.Decision;
 import dev.trimtab.core.spec.Automation;
 import dev.trimtab.core.spec.FailureClass;
 import dev.trimtab.fake.FakeDnsProvider;
@@ -90,10 +91,7 @@ class QueuedPlanTest {
 
     @Test
     void of_two_failovers_only_the_one_whose_fault_lasts_is_written() {
-        world.with(Specs.edge(C)).repair(C);
-        world.configure(new TreeMap<>(
-                Map.of(WWW, Specs.from(world.view().spec()).target(C, 100).build())));
-        world.run(Duration.ofMinutes(2));
+        addThirdEdge(Automation.AUTO);
         world.fail(A, FailureClass.STATUS);
         waits(10);
         world.fail(B, FailureClass.STATUS);
@@ -190,6 +188,49 @@ class QueuedPlanTest {
         waits(12);
 
         assertThat(world.trouble.urgencies).contains(Urgency.OUTAGE);
+    }
+
+    @Test
+    void a_drain_that_comes_and_goes_does_not_cost_a_failover_its_approval() {
+        drainWaitsOnApprovedFailover();
+        world.interventions().end("d1", world.now);
+        waits(1);
+
+        assertThat(writtenShares(A)).containsExactly(0);
+        assertThat(world.published().of(B)).isPositive();
+    }
+
+    @Test
+    void an_approval_under_a_drain_does_not_apply_to_the_next_fault() {
+        drainWaitsOnApprovedFailover();
+        world.repair(A);
+        waits(130);
+        world.fail(A, FailureClass.STATUS);
+        waits(10);
+        world.interventions().end("d1", world.now);
+        waits(1);
+
+        assertThat(writtenShares(A)).allMatch(share -> share > 0);
+        assertThat(world.view().decision().disposition()).isEqualTo(Decision.Disposition.AWAIT_APPROVAL);
+    }
+
+    private void addThirdEdge(Automation mode) {
+        world.with(Specs.edge(C)).repair(C);
+        world.configure(new TreeMap<>(
+                Map.of(WWW, Specs.from(world.view().spec()).target(C, 100).build())));
+        world.run(Duration.ofMinutes(2));
+        world.configure(new TreeMap<>(
+                Map.of(WWW, Specs.from(world.view().spec()).automation(mode).build())));
+    }
+
+    private void drainWaitsOnApprovedFailover() {
+        addThirdEdge(Automation.RECOMMEND);
+        world.fail(A, FailureClass.STATUS);
+        waits(10);
+        world.loop().approve(WWW, world.view().decision().wanted().orElseThrow().digest());
+        waits(10);
+        world.interventions().put(new Intervention.Drain("d1", B, new TreeSet<>(), new TreeSet<>(), world.claim()));
+        waits(10);
     }
 
     private void drainA() {
