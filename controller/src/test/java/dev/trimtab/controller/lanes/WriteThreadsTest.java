@@ -12,6 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
 import org.junit.jupiter.api.Test;
 
@@ -209,6 +210,25 @@ class WriteThreadsTest {
         }
 
         assertThat(begun).containsExactlyInAnyOrder("a", "b");
+    }
+
+    @Test
+    void an_adapter_is_never_asked_for_its_lanes_under_the_lock() {
+        AtomicReference<WriteThreads> lock = new AtomicReference<>();
+        List<Boolean> locked = new CopyOnWriteArrayList<>();
+        ProviderId provider = new ProviderId("limited");
+        try (WriteThreads asking = new WriteThreads(
+                any -> {
+                    locked.add(Thread.holdsLock(lock.get()));
+                    return 2;
+                },
+                () -> {})) {
+            lock.set(asking);
+            asking.start(provider, SteeredName.of("a.example.com"), Urgency.NEWS, () -> {});
+            asking.offer(provider, SteeredName.of("b.example.com"), Urgency.NEWS, () -> true, () -> {});
+        }
+
+        assertThat(locked).hasSize(4).containsOnly(false);
     }
 
     private void awaitEnd() {

@@ -12,8 +12,8 @@ public sealed interface TextsRead {
     String HOLD_LABEL = "_trimtab-hold.";
 
     /**
-     * An adapter may give failovers their hold records from an answer of this age; Azure DNS uses its lists for longer. With many
-     * names, reads of their own would run out of time, and the failovers would then ignore the records.
+     * An adapter may take hold records from an answer of this age; Azure DNS uses its lists for longer. With many names, reads of
+     * their own would run out of time. Failovers would then ignore the records, and returns would hardly advance.
      */
     Duration SHARED_FOR = Duration.ofSeconds(5);
 

@@ -3,7 +3,7 @@ package dev.trimtab.provider.adapter;
 import java.time.Duration;
 
 /** The time limit of several calls together, on a monotonic clock. */
-public record Deadline(long nanos) {
+public record Deadline(long nanos) implements Comparable<Deadline> {
     public static Deadline in(Duration time) {
         return new Deadline(System.nanoTime() + time.toNanos());
     }
@@ -22,5 +22,10 @@ public record Deadline(long nanos) {
             Thread.currentThread().interrupt();
             return false;
         }
+    }
+
+    @Override
+    public int compareTo(Deadline other) {
+        return Long.signum(nanos - other.nanos);
     }
 }

@@ -34,7 +34,7 @@ public class TokenBucket {
     private record Call(Priority priority, Deadline deadline) {
         /** The call with less time goes first, such as the read of a hold record. If chance decided, some would run out of time. */
         boolean follows(Call other) {
-            return priority == other.priority && deadline.nanos() - other.deadline.nanos() > 0;
+            return priority == other.priority && deadline.compareTo(other.deadline) > 0;
         }
     }
 

@@ -2,6 +2,7 @@ package dev.trimtab.provider.batch;
 
 import dev.trimtab.core.port.Priority;
 import dev.trimtab.provider.adapter.CallContext;
+import dev.trimtab.provider.adapter.Deadline;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Comparator;
@@ -49,6 +50,10 @@ public final class RequestBatcher<T, R> {
 
         public Priority priority() {
             return context.priority().get();
+        }
+
+        public Deadline deadline() {
+            return context.deadline();
         }
 
         public Duration left() {

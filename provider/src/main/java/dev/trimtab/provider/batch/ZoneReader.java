@@ -1,6 +1,5 @@
 package dev.trimtab.provider.batch;
 
-import dev.trimtab.core.port.Priority;
 import dev.trimtab.core.records.TextsRead;
 import dev.trimtab.provider.adapter.ApiClient;
 import dev.trimtab.provider.adapter.CallContext;
@@ -61,11 +60,10 @@ public abstract class ZoneReader<R> {
                 .toList();
     }
 
-    /** Reads the records at the name of a hold record. A failover takes them from a list that was just read. */
+    /** Reads the records at the name of a hold record, or takes them from a list that was just read. */
     public final Result<List<R>> atHold(String owner, CallContext context) {
         Holds<R> listed = listedHolds;
-        return context.priority().get() == Priority.FAILOVER
-                        && listed.shared().left().isPositive()
+        return listed.shared().left().isPositive()
                 ? Result.of(listed.byOwner().getOrDefault(owner, List.of()))
                 : atEach(List.of(List.of(owner)), context).get(0);
     }

@@ -68,6 +68,10 @@ final class Ns1RateLimits implements ApiClient.Quota {
             this.size = call.calls;
         }
 
+        boolean scarce() {
+            return free(Priority.FAILOVER) < size * 3 / 4;
+        }
+
         boolean reserveInUse() {
             return free(Priority.FAILOVER) < size / 2;
         }
@@ -154,7 +158,10 @@ final class Ns1RateLimits implements ApiClient.Quota {
 
     /** Whether a quarter of the tokens for reads is spent, so that reads should leave the rest to writes. */
     boolean readsScarce() {
-        Bucket reads = bucket(Call.READ);
-        return reads.free(Priority.FAILOVER) < reads.size * 3 / 4;
+        return bucket(Call.READ).scarce();
+    }
+
+    boolean listsScarce() {
+        return bucket(Call.LIST).scarce();
     }
 }

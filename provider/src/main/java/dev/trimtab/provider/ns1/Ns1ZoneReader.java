@@ -60,7 +60,7 @@ final class Ns1ZoneReader {
      * Answers to writes and to reads of hold records, by path. While many names fail over, they verify a write and serve the names
      * that share a hold record. Otherwise reads would limit the speed, and not writes.
      */
-    private final Cache<String, Result<Page>> justAnswered;
+    private final Cache<String, Result<Page>> recentAnswers;
 
     /** A cached record, with its entry in the zone's list at that time. */
     private record CachedRecord(Entry entry, Ns1Record record, Instant at) {}
@@ -76,7 +76,7 @@ final class Ns1ZoneReader {
         this.clock = clock;
         this.index = new ZoneIndex(zone, api);
         this.cache = Caches.create("ns1-records", RECORDS_MAX, Expiry.writing((path, record) -> CACHED_MAX), clock);
-        this.justAnswered =
+        this.recentAnswers =
                 Caches.create("ns1-records", RECORDS_MAX, Expiry.writing((path, page) -> TextsRead.SHARED_FOR), clock);
     }
 
@@ -93,7 +93,7 @@ final class Ns1ZoneReader {
             }
         }
         // Only a list that was requested after this call proves that no record exists.
-        return index.now(name, context)
+        return index.notOlderThan(Duration.ZERO, name, context)
                 .then(here -> each(name, steered(here), context)
                         .orElseGet(() -> Result.failed(
                                 Kind.NO_ANSWER, name + " is in the zone's list, but its records were not found")));
@@ -126,7 +126,7 @@ final class Ns1ZoneReader {
     private Result<Ns1Record> fetch(SteeredName name, Entry entry, CallContext context) {
         String path = path(name, entry.type());
         // The answer to a write serves only the first read after it.
-        Result<Page> answer = Optional.ofNullable(justAnswered.asMap().remove(path))
+        Result<Page> answer = Optional.ofNullable(recentAnswers.asMap().remove(path))
                 .orElseGet(() -> api.send(ApiClient.Call.get(path), context));
         return answer.then(page -> {
             if (!is(page.json(), name, entry.type())) {
@@ -144,7 +144,7 @@ final class Ns1ZoneReader {
      */
     Result<List<String>> texts(SteeredName name, CallContext context) {
         if (context.priority().get() != Priority.FAILOVER) {
-            return index.now(name, context)
+            return index.notOlderThan(tokens.listsScarce() ? TextsRead.SHARED_FOR : Duration.ZERO, name, context)
                     .then(here -> here.stream().anyMatch(entry -> entry.type().equals("TXT"))
                             ? text(name, context)
                             : Result.of(List.of()));
@@ -164,7 +164,8 @@ final class Ns1ZoneReader {
     }
 
     private Result<Page> shared(String path, CallContext context) {
-        Result<Page> answer = justAnswered.getIfPresent(path);
+        // Through the map, so that the metrics count no miss.
+        Result<Page> answer = recentAnswers.asMap().get(path);
         if (answer == null || context.priority().get() != Priority.FAILOVER) {
             answer = api.send(ApiClient.Call.get(path), context);
             if (answer.failure().map(Ns1Api::noSuchRecord).orElse(true)) {
@@ -181,7 +182,9 @@ final class Ns1ZoneReader {
 
     private void keep(String path, Result<Page> answer) {
         if (tokens.readReserveInUse()) {
-            justAnswered.put(path, answer);
+            recentAnswers.put(path, answer);
+        } else {
+            recentAnswers.invalidate(path);
         }
     }
 
@@ -239,7 +242,7 @@ final class Ns1ZoneReader {
     void forget(SteeredName name) {
         for (String type : Ns1Record.STEERED_TYPES) {
             cache.invalidate(path(name, type));
-            justAnswered.invalidate(path(name, type));
+            recentAnswers.invalidate(path(name, type));
         }
     }
 }

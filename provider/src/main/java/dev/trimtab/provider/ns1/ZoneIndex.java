@@ -64,10 +64,10 @@ final class ZoneIndex {
                 .orElse(List.of());
     }
 
-    /** The records at a name in a list that was started after this call. */
-    Result<List<Entry>> now(SteeredName name, CallContext context) {
-        long asked = System.nanoTime();
-        return listing.find(context, () -> latest.filter(list -> !list.olderThan(asked)), this::list)
+    /** The records at a name in a list that was started at most {@code age} before this call. */
+    Result<List<Entry>> notOlderThan(Duration age, SteeredName name, CallContext context) {
+        long oldest = System.nanoTime() - age.toNanos();
+        return listing.find(context, () -> latest.filter(list -> !list.olderThan(oldest)), this::list)
                 .map(list -> at(list, name.withoutDot()));
     }
 

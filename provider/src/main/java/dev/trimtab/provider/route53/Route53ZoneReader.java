@@ -1,6 +1,5 @@
 package dev.trimtab.provider.route53;
 
-import dev.trimtab.core.port.Priority;
 import dev.trimtab.core.records.TextsRead;
 import dev.trimtab.provider.adapter.ApiClient;
 import dev.trimtab.provider.adapter.CallContext;
@@ -47,12 +46,7 @@ final class Route53ZoneReader {
         }
 
         boolean covers(Search search) {
-            return search.seesAllOn(from)
-                    && page.next()
-                            .filter(next -> next.order()
-                                            .compareTo(search.ranges.getLast().to())
-                                    < 0)
-                            .isEmpty();
+            return search.seesAllOn(from) && !search.ranges.getLast().continuesAfter(page);
         }
     }
 
@@ -66,6 +60,10 @@ final class Route53ZoneReader {
         /** @param end the lowest character for one name; the highest one to include all names below it */
         Range(String name, char end) {
             this(name, ZoneRecord.order(name), ZoneRecord.order(name) + end);
+        }
+
+        boolean continuesAfter(Page page) {
+            return page.next().filter(next -> next.order().compareTo(to) < 0).isPresent();
         }
     }
 
@@ -119,13 +117,12 @@ final class Route53ZoneReader {
                 .map(search -> search.found);
     }
 
-    /** Reads the records at the name of a hold record. A failover takes them from a page that was just read. */
+    /** Reads the records at the name of a hold record, or takes them from a page that was just read. */
     Result<List<ZoneRecord>> atHold(String name, CallContext context) {
         Range range = new Range(name, Character.MIN_VALUE);
         Search search = new Search(name, range);
         return sharedPages.stream()
-                .filter(shared ->
-                        context.priority().get() == Priority.FAILOVER && !shared.expired() && shared.covers(search))
+                .filter(shared -> !shared.expired() && shared.covers(search))
                 .findFirst()
                 .map(shared -> Result.of(shared.page().records().getOrDefault(range.from(), List.of())))
                 .orElseGet(() -> at(name, context));
@@ -133,11 +130,9 @@ final class Route53ZoneReader {
 
     /** Reads the next page for the most urgent request, and uses it for all others too. */
     private void page(List<PendingRequest<Search, Result<Search>>> waiting) {
-        // A failover has less time for its hold records than the reads that arrived before.
-        PendingRequest<Search, Result<Search>> first = Collections.min(
-                RequestBatcher.mostUrgent(waiting),
-                Comparator.comparing(one -> one.priority() != Priority.FAILOVER
-                        || !one.request().name.startsWith(TextsRead.HOLD_LABEL)));
+        // A hold record has less time than the reads that arrived before.
+        PendingRequest<Search, Result<Search>> first =
+                Collections.min(RequestBatcher.mostUrgent(waiting), Comparator.comparing(PendingRequest::deadline));
         Position from = first.request().next();
         int size = waiting.size() == 1 && first.request().pages == 0 ? PAGE_OF_ONE : PAGE_MAX;
         switch (zone.list(from, size, batcher.common(waiting))) {
@@ -157,7 +152,7 @@ final class Route53ZoneReader {
         while (!search.ranges.isEmpty() && search.seesAllOn(from)) {
             Range range = search.ranges.get(0);
             page.records().subMap(range.from(), range.to()).values().forEach(search.found::addAll);
-            if (page.next().isPresent() && page.next().get().order().compareTo(range.to()) < 0) {
+            if (range.continuesAfter(page)) {
                 search.nextPage =
                         page.next().filter(position -> position.order().compareTo(range.from()) >= 0);
                 search.pages += search.nextPage.isPresent() ? 1 : 0;

@@ -373,4 +373,15 @@ class AzureDnsFaultsTest extends AzureTestCase {
                 .as("one read of each name, as in every minute")
                 .isLessThan(50);
     }
+
+    @Test
+    void a_hold_record_costs_one_read() {
+        provider.texts(List.of(SteeredName.of("_trimtab-hold." + RECORD)), Priority.FAILOVER, LONG);
+
+        assertThat(service.calls())
+                .filteredOn(call -> call.toString().contains("_trimtab-hold"))
+                .singleElement()
+                .asString()
+                .contains("/TXT/");
+    }
 }

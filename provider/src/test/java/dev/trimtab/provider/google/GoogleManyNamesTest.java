@@ -119,7 +119,7 @@ class GoogleManyNamesTest extends GoogleTestCase {
     @Test
     void hold_records_need_no_calls_of_their_own() {
         new ParallelNames(provider)
-                .assertFailoversShareHolds(
+                .assertNamesShareHolds(
                         service,
                         GoogleAdapters.ZONE,
                         (owner, text) -> service.zone().put(owner.value(), "TXT", text));

@@ -13,6 +13,7 @@ import dev.trimtab.core.records.WriteResult;
 import dev.trimtab.provider.ns1.Ns1RateLimits.Call;
 import java.time.Duration;
 import java.util.List;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 
 /** Calls are counted as the service counts them, and some are reserved for failovers. */
@@ -162,5 +163,20 @@ class Ns1RateLimitsTest extends Ns1TestCase {
         service.records().put(hold.getFirst().withoutDot(), "TXT", "hold");
         ahead = TextsRead.SHARED_FOR;
         assertThat(provider.texts(hold, Priority.FAILOVER, LONG).byOwner()).containsOnlyKeys(hold);
+    }
+
+    @Test
+    void while_calls_are_scarce_returns_share_a_list_for_their_hold_records() {
+        clockStands();
+        List<SteeredName> hold = List.of(SteeredName.of("_trimtab-hold." + Ns1Adapters.ZONE));
+        service.leave("GET", 650);
+
+        // On a busy machine, the list may expire first.
+        Awaitility.await().atMost(LONG).untilAsserted(() -> {
+            provider.texts(hold, Priority.ORDINARY, LONG);
+            int asked = service.calls().size();
+            assertThat(provider.texts(hold, Priority.ORDINARY, LONG)).isInstanceOf(TextsRead.Read.class);
+            assertThat(service.calls()).hasSize(asked);
+        });
     }
 }

@@ -121,7 +121,7 @@ class Route53ManyNamesTest extends Route53TestCase {
     @Test
     void hold_records_need_no_calls_of_their_own() {
         new ParallelNames(provider)
-                .assertFailoversShareHolds(
+                .assertNamesShareHolds(
                         service,
                         Route53Adapters.ZONE,
                         (owner, text) -> service.zone().put(owner.value(), "TXT", text));
@@ -152,5 +152,17 @@ class Route53ManyNamesTest extends Route53TestCase {
 
             assertThat(slow.lanes()).isEqualTo(1);
         }
+    }
+
+    @Test
+    void the_read_with_least_time_chooses_the_next_page() throws Exception {
+        List<SteeredName> names = names(10);
+        read(provider, names.getFirst());
+        int before = service.calls().size();
+        service.holdReads();
+        ParallelNames.behindFirst(
+                service, names, name -> provider.read(name, Duration.ofHours(10 - names.indexOf(name))));
+
+        assertThat(service.calls().get(before + 1).toString()).contains("n9.");
     }
 }

@@ -74,12 +74,11 @@ public record ParallelNames(DnsProvider provider) {
     }
 
     /**
-     * Checks that failovers find their hold records in the answer that gave them their records.
+     * Checks that names find their hold records in the answer that gave them their records.
      *
      * @param putText creates a TXT record at the service
      */
-    public void assertFailoversShareHolds(
-            FakeService<?> service, String zone, BiConsumer<SteeredName, String> putText) {
+    public void assertNamesShareHolds(FakeService<?> service, String zone, BiConsumer<SteeredName, String> putText) {
         SteeredName held = SteeredName.of("_trimtab-hold.n7." + zone);
         SteeredName free = SteeredName.of("_trimtab-hold.n8." + zone);
         putText.accept(held, "\"hold\"");
@@ -87,22 +86,22 @@ public record ParallelNames(DnsProvider provider) {
         await().atMost(AMPLE).untilAsserted(() -> {
             readBehindFirst(service, in(zone, 20));
             int calls = service.calls().size();
-            assertThat(provider.texts(List.of(held, free), Priority.FAILOVER, AMPLE)
-                            .byOwner())
-                    .isEqualTo(Map.of(held, List.of("hold")));
+            for (Priority priority : Priority.values()) {
+                assertThat(provider.texts(List.of(held, free), priority, AMPLE).byOwner())
+                        .isEqualTo(Map.of(held, List.of("hold")));
+            }
             assertThat(service.calls()).hasSize(calls);
         });
 
         putText.accept(free, "\"hold\"");
-        assertThat(provider.texts(List.of(free), Priority.ORDINARY, AMPLE).byOwner())
-                .containsKey(free);
         await().atMost(AMPLE)
                 .until(() -> provider.texts(List.of(free), Priority.FAILOVER, AMPLE)
                         .byOwner()
                         .containsKey(free));
     }
 
-    private static <T, R> Map<T, R> behindFirst(FakeService<?> service, List<T> each, Function<T, R> what)
+    /** Runs the first call, and the others while the service holds that one. */
+    public static <T, R> Map<T, R> behindFirst(FakeService<?> service, List<T> each, Function<T, R> what)
             throws InterruptedException {
         Map<T, R> results = new ConcurrentHashMap<>();
         int before = service.calls().size();
