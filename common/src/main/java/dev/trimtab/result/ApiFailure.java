@@ -11,7 +11,7 @@ import java.time.Duration;
  * @param status of the answer; 0 without one
  * @param code the vendor's error code; empty without one
  * @param details the complete error text, which can name the wrong parts of a request
- * @param retryAfter the pause that the service asks for; only used for {@link Kind#RATE_LIMITED}
+ * @param retryAfter the pause that the service asks for; only used when {@link #throttled}
  */
 public record ApiFailure(Kind kind, int status, String code, String details, Duration retryAfter) {
     /** Pause when the service names none. Callers double it with each failure. */
@@ -38,8 +38,10 @@ public record ApiFailure(Kind kind, int status, String code, String details, Dur
         CONFLICT(Trouble.NOT_UNDERSTOOD),
         /** The service refused the content of the call. */
         REFUSED(Trouble.NOT_UNDERSTOOD),
-        /** Rate limited by the service or by our own call budget, so nothing was changed. */
+        /** Rate limited by the service, so nothing was changed. */
         RATE_LIMITED(Trouble.UNREACHABLE),
+        /** Not sent, because our own rate limit or earlier calls left no time. */
+        DEFERRED(Trouble.UNREACHABLE),
         /** No connection was established, so nothing was changed. */
         NOT_SENT(Trouble.UNREACHABLE),
         /** The request was sent, or may have been, and no answer shows its result. */
@@ -63,8 +65,8 @@ public record ApiFailure(Kind kind, int status, String code, String details, Dur
     }
 
     /** A call that was not sent because of a rate limit. */
-    public static ApiFailure rateLimited(Duration retryAfter, String reason) {
-        return new ApiFailure(Kind.RATE_LIMITED, 0, "", reason, retryAfter);
+    public static ApiFailure deferred(Duration retryAfter, String reason) {
+        return new ApiFailure(Kind.DEFERRED, 0, "", reason, retryAfter);
     }
 
     public boolean is(Kind other) {
@@ -76,6 +78,11 @@ public record ApiFailure(Kind kind, int status, String code, String details, Dur
         return kind == Kind.CONFLICT || kind == Kind.REFUSED;
     }
 
+    /** Whether a rate limit is the cause: that of the service, or our own. */
+    public boolean throttled() {
+        return kind == Kind.RATE_LIMITED || kind == Kind.DEFERRED;
+    }
+
     /** One line for people. */
     public String message() {
         return ResponseText.brief(details, MESSAGE_CHARACTERS);
@@ -83,7 +90,7 @@ public record ApiFailure(Kind kind, int status, String code, String details, Dur
 
     /** The result of a read. */
     public Unreadable unreadable() {
-        return new Unreadable(kind.trouble, message());
+        return new Unreadable(kind.trouble, message(), is(Kind.DEFERRED));
     }
 
     /** The result of a write. */
@@ -91,14 +98,14 @@ public record ApiFailure(Kind kind, int status, String code, String details, Dur
         return switch (kind) {
             case NO_ANSWER, UNEXPECTED -> new WriteResult.InDoubt(message());
             case CONFLICT -> new WriteResult.Conflict(message());
-            case RATE_LIMITED, WRONG_KEY, NO_PERMISSION, NOT_FOUND, REFUSED, NOT_SENT -> notWritten();
+            case RATE_LIMITED, DEFERRED, WRONG_KEY, NO_PERMISSION, NOT_FOUND, REFUSED, NOT_SENT -> notWritten();
         };
     }
 
     /** The result of a write that was not sent because the call before it failed. */
     public WriteResult notWritten() {
-        return kind == Kind.RATE_LIMITED
-                ? new WriteResult.Throttled(retryAfter)
+        return throttled()
+                ? new WriteResult.Throttled(retryAfter, is(Kind.DEFERRED))
                 : new WriteResult.Rejected(kind.trouble, message());
     }
 }

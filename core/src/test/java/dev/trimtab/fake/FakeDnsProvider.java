@@ -105,7 +105,11 @@ public final class FakeDnsProvider implements DnsProvider {
         /** Writes are accepted, but the name servers do not answer them. */
         NOT_SERVED,
         /** Only urgent requests are accepted, because of a rate limit. */
-        BUSY
+        BUSY,
+        /** The adapter's own rate limit allows no call. */
+        DEFERS_CALLS,
+        /** It allows reads only. */
+        DEFERS_WRITES
     }
 
     private sealed interface Held {
@@ -241,7 +245,8 @@ public final class FakeDnsProvider implements DnsProvider {
         meanwhile.run();
         calls++;
         return switch (condition) {
-            case WELL, NOT_SERVED, READ_ONLY, NO_TEST_WRITE, BUSY -> new ReadResult.Read(snapshot(name));
+            case WELL, NOT_SERVED, READ_ONLY, NO_TEST_WRITE, BUSY, DEFERS_WRITES -> new ReadResult.Read(snapshot(name));
+            case DEFERS_CALLS -> new ReadResult.Unreadable(ReadResult.Trouble.UNREACHABLE, "not sent", true);
             case READS_NOTHING -> new ReadResult.Read(Snapshot.absent(name));
             case UNREACHABLE -> new ReadResult.Unreadable(ReadResult.Trouble.UNREACHABLE, id + " does not answer");
             case WRONG_KEY -> new ReadResult.Unreadable(ReadResult.Trouble.WRONG_KEY, id + " does not know the key");
@@ -300,6 +305,7 @@ public final class FakeDnsProvider implements DnsProvider {
         return switch (condition) {
             case UNREACHABLE -> new WriteResult.InDoubt(id + " does not answer");
             case WRONG_KEY -> new WriteResult.Rejected(id + " does not know the key");
+            case DEFERS_CALLS, DEFERS_WRITES -> new WriteResult.Throttled(Duration.ofSeconds(2), true);
             case READ_ONLY -> new WriteResult.Rejected(id + " takes no changes now");
             case WELL, NOT_SERVED, READS_NOTHING, NO_TEST_WRITE, BUSY ->
                 withFault(() -> put(change), Optional.ofNullable(faults.poll()));
@@ -324,6 +330,7 @@ public final class FakeDnsProvider implements DnsProvider {
         return switch (condition) {
             case UNREACHABLE -> new WriteResult.InDoubt(id + " does not answer");
             case WRONG_KEY -> new WriteResult.Rejected(id + " does not know the key");
+            case DEFERS_CALLS, DEFERS_WRITES -> new WriteResult.Throttled(Duration.ofSeconds(2), true);
             case READ_ONLY -> new WriteResult.Rejected(id + " takes no changes now");
             case WELL, NOT_SERVED, READS_NOTHING, NO_TEST_WRITE, BUSY ->
                 withFault(() -> drop(there), Optional.ofNullable(faults.poll()));
@@ -373,6 +380,7 @@ public final class FakeDnsProvider implements DnsProvider {
         return switch (condition) {
             case UNREACHABLE -> new WriteResult.InDoubt(id + " does not answer");
             case WRONG_KEY -> new WriteResult.Rejected(id + " does not know the key");
+            case DEFERS_CALLS, DEFERS_WRITES -> new WriteResult.Throttled(Duration.ofSeconds(2), true);
             case READ_ONLY -> new WriteResult.Rejected(id + " takes no changes now");
             case NO_TEST_WRITE -> new WriteResult.Rejected(id + " does not allow this key to write the test record");
             case BUSY -> new WriteResult.Throttled(Duration.ofMinutes(1));

@@ -128,7 +128,7 @@ final class WaitingPlan {
     }
 
     /**
-     * Whether no sync has ended since the plan was accepted, as behind other names at a provider with a rate limit. The status is then
+     * Whether no sync has had a result since the plan was accepted, as behind other names at a provider with a rate limit. The status is then
      * still that of an older plan. It counts only if no earlier leader can have written since.
      */
     private static boolean queued(SyncStatus status, NameState state, StepInput input) {

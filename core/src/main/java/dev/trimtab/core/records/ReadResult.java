@@ -5,8 +5,16 @@ public sealed interface ReadResult {
     /** Read completely. */
     record Read(Snapshot snapshot) implements ReadResult {}
 
-    /** Not read: unreachable, refused, or not understood. No decision may be based on it. */
-    record Unreadable(Trouble trouble, String reason) implements ReadResult {}
+    /**
+     * Not read: unreachable, refused, or not understood. No decision may be based on it.
+     *
+     * @param deferred as in {@link WriteResult.Throttled}
+     */
+    record Unreadable(Trouble trouble, String reason, boolean deferred) implements ReadResult {
+        public Unreadable(Trouble trouble, String reason) {
+            this(trouble, reason, false);
+        }
+    }
 
     /** Category of the failure; determines the advice to the operator. */
     enum Trouble {

@@ -11,8 +11,16 @@ public sealed interface WriteResult {
     /** Not applied: the records have changed since they were read. Read them again. */
     record Conflict(String found) implements WriteResult {}
 
-    /** Not applied: too many calls. */
-    record Throttled(Duration retryAfter) implements WriteResult {}
+    /**
+     * Not applied: too many calls.
+     *
+     * @param deferred whether the adapter did not send the call, to stay within a limit. The provider has not failed then.
+     */
+    record Throttled(Duration retryAfter, boolean deferred) implements WriteResult {
+        public Throttled(Duration retryAfter) {
+            this(retryAfter, false);
+        }
+    }
 
     /**
      * Not applied: wrong key, wrong zone, not permitted, not understood, or not sent.
@@ -28,6 +36,12 @@ public sealed interface WriteResult {
 
     /** Possibly applied: no answer arrived after sending. Read the records before the next write. */
     record InDoubt(String reason) implements WriteResult {}
+
+    /** Whether the provider has not judged the write: it was out of reach, or rate limited. */
+    default boolean unavailable() {
+        return this instanceof Throttled
+                || (this instanceof Rejected rejected && rejected.trouble() == Trouble.UNREACHABLE);
+    }
 
     /** What the provider answered, in words. */
     default String sentence() {

@@ -130,8 +130,9 @@ public record NameView(
 
     /** Why a provider lacks the published plan; empty when no reason is known. */
     public String whyUnwrittenAt(SyncStatus provider) {
-        boolean queued =
-                provider.inSync() && !writtenAt(provider) && provider.trouble().isEmpty();
+        boolean queued = (provider.inSync() || provider.deferredSince().isPresent())
+                && !writtenAt(provider)
+                && provider.trouble().isEmpty();
         return queued ? "the write waits for its turn" : provider.trouble();
     }
 

@@ -57,6 +57,9 @@ final class LaneState {
     private Generation attempted = Generation.NONE;
 
     private int attempts;
+
+    /** Those of the attempts in which the provider was available. */
+    private int answeredAttempts;
     /** Records of ours that are newer than the plan of the last sync. */
     volatile Optional<Snapshot> newer = Optional.empty();
     /** Whether the last sync could not write, because the plan comes from an earlier term. */
@@ -129,11 +132,22 @@ final class LaneState {
     /** A sync begins to work on this plan. */
     synchronized void attempt(Generation plan) {
         attempts = attempts(plan) + 1;
+        answeredAttempts = answeredAttempts(plan) + 1;
         attempted = plan;
     }
 
     synchronized void forgetAttempts() {
         attempts = 0;
+        answeredAttempts = 0;
+    }
+
+    /** The present attempt has found the provider unavailable. */
+    synchronized void attemptUnanswered() {
+        answeredAttempts = Math.max(0, answeredAttempts - 1);
+    }
+
+    synchronized int answeredAttempts(Generation plan) {
+        return plan.equals(attempted) ? answeredAttempts : 0;
     }
 
     /** How many syncs have worked on a plan, with any result. */

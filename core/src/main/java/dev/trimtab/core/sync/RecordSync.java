@@ -82,6 +82,13 @@ final class RecordSync {
                 .isPresent();
     }
 
+    /** Whether the provider was out of reach or rate limited, so that the sync of any other name would have ended in the same way. */
+    boolean providerUnavailable() {
+        boolean unread = found.map(SyncDecision.Found::result).orElse(null) instanceof ReadResult.Unreadable failed
+                && failed.trouble() == ReadResult.Trouble.UNREACHABLE;
+        return unread || sent.filter(write -> write.result().unavailable()).isPresent();
+    }
+
     Next.End run() {
         try {
             while (true) {
@@ -181,8 +188,15 @@ final class RecordSync {
 
     private void write(Change change, Priority priority, SyncDecision decision) {
         leaseEndsAt = decision.lease().map(lease -> decision.now().plus(lease.left()));
+        SyncStatus unsent = status;
         status = status.sends(desired.publication().generation(), decision.now());
-        sent = Optional.of(new SyncDecision.Sent(change, provider.apply(change, priority, timeout), Optional.empty()));
+        WriteResult result = provider.apply(change, priority, timeout);
+        sent = Optional.of(new SyncDecision.Sent(change, result, Optional.empty()));
+        if (result instanceof WriteResult.Throttled throttled && throttled.deferred()) {
+            // Nothing can arrive late, and the pause between writes does not grow.
+            leaseEndsAt = Optional.empty();
+            status = unsent;
+        }
         // What was read before is outdated now.
         found = Optional.empty();
     }

@@ -65,6 +65,9 @@ record SyncDecision(
 
     static final Duration RETRY_MAX = Duration.ofSeconds(30);
 
+    /** Pause after a read that our own rate limit has deferred. */
+    static final Duration RETRY_DEFERRED = Duration.ofSeconds(2);
+
     /** How often a controller that may not write checks whether something has changed. */
     static final Duration FOLLOWED_EVERY = Duration.ofSeconds(10);
 
@@ -104,9 +107,14 @@ record SyncDecision(
         sealed interface End extends Next {
             /** Says why, and when the next sync may start. */
             SyncStatus after();
+
+            /** Whether this sync has read the plan at the provider. A deferred one only keeps the status of an earlier read. */
+            default boolean confirmsPlan() {
+                return this instanceof Leave && after().inSync();
+            }
         }
 
-        /** The provider does not hold the plan yet. */
+        /** The provider does not hold the plan yet, or was not read. */
         record Wait(SyncStatus after, List<Event> events) implements End {}
 
         /** The records stay: they are as planned, or not ours to change. */
@@ -142,6 +150,8 @@ record SyncDecision(
             return new Next.Read(Source.PROVIDER, priority(ServedShares.of(before), false), List.of());
         }
         return switch (found.get().result()) {
+            case ReadResult.Unreadable unreadable
+            when unreadable.deferred() && before.mayDefer(now) -> deferred(before.state(), RETRY_DEFERRED);
             case ReadResult.Unreadable unreadable -> unreadable(unreadable.reason());
             case ReadResult.Read(Snapshot held)
             when isNewer(ours(held)) || isUnknown(ours(held)) -> {
@@ -356,12 +366,21 @@ record SyncDecision(
                 readBack(sent, "did not answer", List.of(problem(Event.Type.WRITE_IN_DOUBT, doubt.reason())));
             case WriteResult.Rejected rejected -> trouble(before, rejected.reason());
             case WriteResult.Conflict conflict -> failed(conflict.sentence());
-            case WriteResult.Throttled throttled -> {
-                Duration pause = throttled.retryAfter().compareTo(RETRY_MAX) > 0 ? RETRY_MAX : throttled.retryAfter();
-                Next.Wait failed = failed(throttled.sentence());
-                yield new Next.Wait(failed.after().triedAgainAt(now.plus(pause)), failed.events());
-            }
+            case WriteResult.Throttled throttled -> throttled(sent.change(), throttled);
         };
+    }
+
+    /** Records that were changed or lost are a problem at once, even if only our own limit delays their correction. */
+    private Next throttled(Change change, WriteResult.Throttled result) {
+        Duration pause = Duration.ofMillis(
+                Math.clamp(result.retryAfter().toMillis(), RETRY_FIRST.toMillis(), RETRY_MAX.toMillis()));
+        boolean changed =
+                before.held().filter(held -> !change.from().holds(held)).isPresent();
+        if (result.deferred() && before.mayDefer(now) && !changed) {
+            return deferred(before.inSync() ? before.state() : SyncStatus.State.OUT_OF_SYNC, pause);
+        }
+        Next.Wait failed = failed(result.sentence());
+        return new Next.Wait(failed.after().triedAgainAt(now.plus(pause)), failed.events());
     }
 
     /** A write counts when a read shows it, whatever the provider has answered. */
@@ -370,6 +389,8 @@ record SyncDecision(
             return new Next.Read(Source.PROVIDER, priority(sent.change()), news);
         }
         return switch (found.get().result()) {
+            case ReadResult.Unreadable unreadable
+            when unreadable.deferred() && before.mayDefer(now) -> deferred(SyncStatus.State.IN_DOUBT, RETRY_DEFERRED);
             case ReadResult.Unreadable unreadable -> new Next.Wait(before.inDoubt(unreadable.reason(), now), List.of());
             case ReadResult.Read(Snapshot held) ->
                 lost(sent.change().wanted(), held)
@@ -552,6 +573,10 @@ record SyncDecision(
         return new Next.Wait(before.outOfSync(reason, now.plus(pause)), List.of());
     }
 
+    private Next deferred(SyncStatus.State known, Duration pause) {
+        return new Next.Wait(before.deferred(known, pause, now), List.of());
+    }
+
     /** The provider has a problem. */
     private Next trouble(SyncStatus known, String reason) {
         Event news = problem(Event.Type.PROVIDER_DEGRADED, reason);
@@ -601,7 +626,15 @@ record SyncDecision(
         RecordSet expressed = before.held().filter(held::holds).orElseGet(() -> held.heldOf(wanted()));
         boolean known =
                 before.held().filter(old -> old.mark().equals(expressed.mark())).isPresent();
-        return holds(before, expressed, known ? before.acceptedAt() : now, List.of());
+        // The read after our write has failed or was deferred.
+        boolean written = before.state() == SyncStatus.State.IN_DOUBT
+                && desired.mayWrite()
+                && before.sent().plan().equals(plan().generation());
+        return holds(
+                before,
+                expressed,
+                known ? before.acceptedAt() : now,
+                written ? List.of(accepted(expressed)) : List.of());
     }
 
     private Next holds(SyncStatus last, RecordSet held, Instant acceptedAt, List<Event> news) {
@@ -612,14 +645,16 @@ record SyncDecision(
         return new Next.Leave(last.holds(held, acceptedAt, now), events);
     }
 
-    private List<Event> accepted(Change change) {
-        List<Event> events = new ArrayList<>();
-        events.add(event(
+    private Event accepted(RecordSet written) {
+        return event(
                         Event.Type.WRITE_ACCEPTED,
-                        provider() + " holds plan " + plan().generation() + ": "
-                                + change.wanted().shares())
+                        provider() + " holds plan " + plan().generation() + ": " + written.shares())
                 .with("generation", plan().generation())
-                .with("shares", change.wanted().shares()));
+                .with("shares", written.shares());
+    }
+
+    private List<Event> accepted(Change change) {
+        List<Event> events = new ArrayList<>(List.of(accepted(change.wanted())));
         if (late(change.from())) {
             Generation old = ours(change.from());
             events.add(event(

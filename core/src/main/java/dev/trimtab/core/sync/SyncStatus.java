@@ -25,6 +25,7 @@ import java.util.stream.Stream;
  * @param acceptedAt when the present records were accepted
  * @param verification result of the last check of the authoritative servers
  * @param attempts failed attempts in a row
+ * @param deferredSince since when our own rate limits end the attempts; empty when they do not
  * @param retryAt when the next attempt may start
  * @param trouble the problem, in one sentence; empty without a problem
  * @param sent the last write, with any result
@@ -41,12 +42,16 @@ public record SyncStatus(
         Instant acceptedAt,
         @JsonProperty("verification") Optional<Verification> verification,
         @JsonProperty("attempts") int attempts,
+        Optional<Instant> deferredSince,
         Instant retryAt,
         @JsonProperty("trouble") String trouble,
         Sent sent,
         Optional<Instant> missingSince,
         Optional<Hold> hold,
         Optional<Others> others) {
+    /** Later deferrals count as failures: the provider is then too slow, or its limit too low for its names. */
+    private static final Duration DEFERRED_MAX = Duration.ofMinutes(5);
+
     /**
      * Records that users get instead of the plan.
      *
@@ -107,7 +112,7 @@ public record SyncStatus(
 
     /** The states of a sync. */
     public enum State {
-        /** No sync has ended yet, so it is unknown whether the provider holds the plan. */
+        /** No sync has had a result yet, so it is unknown whether the provider holds the plan. */
         UNKNOWN("idle"),
         /** The provider does not hold the plan. */
         OUT_OF_SYNC("behind"),
@@ -144,6 +149,7 @@ public record SyncStatus(
                 Instant.EPOCH,
                 Optional.empty(),
                 0,
+                Optional.empty(),
                 Instant.EPOCH,
                 "",
                 Sent.NOTHING,
@@ -179,7 +185,7 @@ public record SyncStatus(
                         last.remembered(another ? last.earlier(now) : Stream.empty(), now),
                         at,
                         another ? Optional.empty() : last.verification)
-                .progress(State.IN_SYNC, 0, Instant.EPOCH, "", sent, Optional.empty());
+                .progress(State.IN_SYNC, 0, Optional.empty(), Instant.EPOCH, "", sent, Optional.empty());
     }
 
     /** Something else than the held records was answered until now, and is being replaced. */
@@ -261,12 +267,34 @@ public record SyncStatus(
 
     /** The provider does not hold the plan, but nothing has failed. */
     SyncStatus outOfSync(String reason, Instant next) {
-        return progress(State.OUT_OF_SYNC, attempts, next, reason);
+        return progress(State.OUT_OF_SYNC, attempts, Optional.empty(), next, reason, sent, missingSince);
     }
 
     /** The records were read before the first plan. */
     SyncStatus read() {
-        return progress(State.UNKNOWN, 0, Instant.EPOCH, "");
+        return progress(State.UNKNOWN, 0, Optional.empty(), Instant.EPOCH, "", sent, missingSince);
+    }
+
+    boolean mayDefer(Instant now) {
+        return !deferredFor(DEFERRED_MAX, now);
+    }
+
+    boolean deferredFor(Duration time, Instant now) {
+        return deferredSince
+                .filter(since -> ClockSkewGuard.passed(since, time, now))
+                .isPresent();
+    }
+
+    /** A call was not sent because of our own rate limit. Nothing has failed, and the name queues again after a pause. */
+    SyncStatus deferred(State known, Duration pause, Instant now) {
+        return progress(
+                known,
+                attempts,
+                deferredSince.or(() -> Optional.of(now)),
+                now.plus(pause),
+                trouble,
+                sent,
+                missingSince);
     }
 
     /** An attempt failed. The next one follows after a pause that doubles. */
@@ -302,7 +330,7 @@ public record SyncStatus(
 
     /** Another writer changes the records: they are read again but not corrected. */
     SyncStatus blocked(String reason, Instant next) {
-        return progress(State.BLOCKED, attempts + 1, next, reason);
+        return progress(State.BLOCKED, attempts + 1, Optional.empty(), next, reason, sent, missingSince);
     }
 
     /** The records are foreign. Our last ones are kept as replaced, and those before them may still be in caches. */
@@ -310,7 +338,13 @@ public record SyncStatus(
         List<Expiring> cached = remembered(held.isPresent() ? earlier(now) : Stream.empty(), now);
         return records(Optional.empty(), held.or(() -> replaced), cached, acceptedAt, verification)
                 .progress(
-                        State.BLOCKED, attempts + 1, now.plus(SyncDecision.RETRY_MAX), reason, sent, Optional.empty());
+                        State.BLOCKED,
+                        attempts + 1,
+                        Optional.empty(),
+                        now.plus(SyncDecision.RETRY_MAX),
+                        reason,
+                        sent,
+                        Optional.empty());
     }
 
     /** Whether the records have our mark, but the adapter refuses to replace them. An adoption does not help then. */
@@ -345,6 +379,7 @@ public record SyncStatus(
                 acceptedAt,
                 verification,
                 attempts,
+                deferredSince,
                 retryAt,
                 why,
                 sent,
@@ -368,12 +403,12 @@ public record SyncStatus(
 
     /** A plan is about to be written. */
     SyncStatus sends(Generation plan, Instant now) {
-        return progress(state, attempts, retryAt, trouble, sent.next(plan, now), Optional.empty());
+        return progress(state, attempts, deferredSince, retryAt, trouble, sent.next(plan, now), Optional.empty());
     }
 
     /** Existing records read as missing. */
     SyncStatus missing(Instant now) {
-        return progress(state, attempts, retryAt, trouble, sent, Optional.of(missingSince.orElse(now)));
+        return progress(state, attempts, deferredSince, retryAt, trouble, sent, Optional.of(missingSince.orElse(now)));
     }
 
     /** Whether records of ours existed at the provider, as far as known: held, replaced or written. */
@@ -401,6 +436,7 @@ public record SyncStatus(
                 at,
                 checked,
                 attempts,
+                deferredSince,
                 retryAt,
                 trouble,
                 sent,
@@ -410,11 +446,17 @@ public record SyncStatus(
     }
 
     private SyncStatus progress(State next, int tried, Instant again, String reason) {
-        return progress(next, tried, again, reason, sent, missingSince);
+        return progress(next, tried, deferredSince, again, reason, sent, missingSince);
     }
 
     private SyncStatus progress(
-            State next, int tried, Instant again, String reason, Sent last, Optional<Instant> missing) {
+            State next,
+            int tried,
+            Optional<Instant> deferred,
+            Instant again,
+            String reason,
+            Sent last,
+            Optional<Instant> missing) {
         return new SyncStatus(
                 provider,
                 next,
@@ -424,6 +466,7 @@ public record SyncStatus(
                 acceptedAt,
                 verification,
                 tried,
+                deferred,
                 again,
                 reason,
                 last,

@@ -48,10 +48,10 @@ public final class Synchronizer {
      */
     public static final Duration LATE_MAX = Duration.ofMinutes(10);
 
-    /** After this many failed reads of a provider, the first plan is made from the records of the others. */
+    /** After this many failed reads of a provider, or deferred ones for the time limit of a read, the first plan is made from the records of the others. */
     private static final int FIRST_READ_ATTEMPTS_MAX = 3;
 
-    /** So many attempts of a failover pass the commands of operators. One that always fails must not starve these. */
+    /** A failover passes the commands of operators this often while its provider works. One that is always refused must not starve these. */
     private static final int OUTAGE_ATTEMPTS = 3;
 
     /** From this many lanes on, those that are watched are counted once a second only. */
@@ -190,7 +190,7 @@ public final class Synchronizer {
         SyncStatus before = state.status();
         boolean behind = !holds(before, desired.name(), desired.publication(), provider);
         Optional<WriteLanes.Urgency> due =
-                due(state, desired, behind, now).filter(urgency -> !throttled(provider.id(), state, now));
+                due(state, desired, behind, now).filter(urgency -> !pausedByTestWrites(provider.id(), state, now));
         if (due.isPresent()) {
             ports.lanes().offer(provider.id(), desired.name().name(), due.get(), () -> inUse(provider), () -> {
                 state.running = true;
@@ -221,12 +221,13 @@ public final class Synchronizer {
     private static Optional<WriteLanes.Urgency> due(
             LaneState state, DesiredRecords desired, boolean behind, Instant now) {
         Publication publication = desired.publication();
-        int attempts = state.attempts(publication.generation());
-        boolean urgent = attempts == 0 && (publication.move() == Move.ESCAPE || publication.move() == Move.OPERATOR);
+        boolean urgent = state.attempts(publication.generation()) == 0
+                && (publication.move() == Move.ESCAPE || publication.move() == Move.OPERATOR);
         SyncStatus status = state.status();
         if (behind && (urgent || ClockSkewGuard.over(status.retryAt(), SyncDecision.RETRY_MAX, now))) {
             ServedShares served = ServedShares.of(status);
-            if (attempts < OUTAGE_ATTEMPTS && endsOutage(desired, status)) {
+            if (state.answeredAttempts(publication.generation()) < OUTAGE_ATTEMPTS
+                    && endsOutage(desired, status, served)) {
                 return Optional.of(WriteLanes.Urgency.OUTAGE);
             }
             return Optional.of(desired.urgentAfter(served) ? WriteLanes.Urgency.FAILOVER : WriteLanes.Urgency.NEWS);
@@ -237,12 +238,12 @@ public final class Synchronizer {
     }
 
     /** Before the first read after a restart, only a new failover tells that users wait. Most inherited ones are written. */
-    private static boolean endsOutage(DesiredRecords desired, SyncStatus status) {
+    private static boolean endsOutage(DesiredRecords desired, SyncStatus status, ServedShares served) {
         boolean unread = status.held().isEmpty() && status.state() != SyncStatus.State.BLOCKED;
         return unread
                 ? desired.publication().move() == Move.ESCAPE
                         && desired.publication().generation().compareTo(desired.inherited()) > 0
-                : desired.relieves(ServedShares.of(status));
+                : desired.relieves(served);
     }
 
     /** Runs in the lane of the name. */
@@ -254,8 +255,11 @@ public final class Synchronizer {
         if (racy(provider)) {
             sync.wroteUntil().ifPresent(until -> expectLateWrites(state, until, sync.unanswered()));
         }
+        if (sync.providerUnavailable()) {
+            state.attemptUnanswered();
+        }
         finish(state, desired, end);
-        if (end.after().inSync()) {
+        if (end.confirmsPlan()) {
             verifier.begin(state, desired, provider);
         }
     }
@@ -310,7 +314,7 @@ public final class Synchronizer {
             state.newer = newest(state.newer, renew.newer());
         }
         SyncStatus after = end.after();
-        boolean held = after.inSync();
+        boolean held = end.confirmsPlan();
         if (held) {
             state.drift(known -> known.restored(desired.access()));
             verifier.expect(state, now);
@@ -349,7 +353,7 @@ public final class Synchronizer {
     }
 
     /** Limits the rate of attempts while a provider accepts no test writes, even for urgent plans. */
-    private boolean throttled(ProviderId provider, LaneState state, Instant now) {
+    private boolean pausedByTestWrites(ProviderId provider, LaneState state, Instant now) {
         return testWrites.of(provider).state().troubled()
                 && !ClockSkewGuard.passed(state.lastSyncAt, TestWriteHistory.TROUBLED_EVERY, now);
     }
@@ -426,8 +430,9 @@ public final class Synchronizer {
         }
         boolean enough = all.stream().anyMatch(state -> state.firstRead.isPresent())
                 && all.stream()
-                        .allMatch(state ->
-                                state.firstRead.isPresent() || state.status().attempts() >= FIRST_READ_ATTEMPTS_MAX);
+                        .allMatch(state -> state.firstRead.isPresent()
+                                || state.status().attempts() >= FIRST_READ_ATTEMPTS_MAX
+                                || state.status().deferredFor(timeout, ports.now()));
         return enough
                 ? Optional.of(new FirstRead(all.stream()
                         .flatMap(state -> state.firstRead.stream())
@@ -438,6 +443,9 @@ public final class Synchronizer {
 
     private void readFirst(LaneState state, NameSpec name, DnsProvider provider) {
         switch (provider.read(name.name(), timeout)) {
+            case ReadResult.Unreadable unreadable
+            when unreadable.deferred() && state.status().mayDefer(ports.now()) ->
+                state.update(before -> before.deferred(before.state(), SyncDecision.RETRY_DEFERRED, ports.now()));
             case ReadResult.Unreadable unreadable -> {
                 if (state.status().trouble().isEmpty()) {
                     ports.report(Event.Type.PROVIDER_DEGRADED, name.name(), provider.id(), unreadable.reason());

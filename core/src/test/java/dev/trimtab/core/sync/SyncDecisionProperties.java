@@ -272,7 +272,8 @@ class SyncDecisionProperties {
                                     new WriteResult.Accepted(),
                                     new WriteResult.InDoubt("no answer"),
                                     new WriteResult.Conflict("changed"),
-                                    new WriteResult.Throttled(Duration.ofMinutes(random.nextInt(5))),
+                                    new WriteResult.Throttled(
+                                            Duration.ofMinutes(random.nextInt(5)), random.nextBoolean()),
                                     new WriteResult.Rejected("refused")),
                             Optional.empty()));
                 }

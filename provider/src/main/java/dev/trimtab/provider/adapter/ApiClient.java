@@ -23,7 +23,7 @@ public record ApiClient<K extends Secret, T>(
         Http http, Vendor<K, T> vendor, KeySource<K> keys, CallBudget budget, Quota quota) {
     /** The result of a call for which no time was left. */
     public static final ApiFailure NO_TIME = new ApiFailure(
-            Kind.RATE_LIMITED, "not sent: our own limit of calls per second, or earlier calls, left no time for it");
+            Kind.DEFERRED, "not sent: our own limit of calls per second, or earlier calls, left no time for it");
 
     public static <T> Result<T> noTime() {
         return new Result.Failure<>(NO_TIME);
@@ -82,7 +82,7 @@ public record ApiClient<K extends Secret, T>(
     /** @param sending called just before the request is sent: the answer is at least as new */
     public Result<T> send(Call call, CallContext context, Runnable sending) {
         return keys.read().then(key -> {
-            Optional<ApiFailure> limit = limit(call, context.beforeAnswer());
+            Optional<ApiFailure> limit = limit(call, context.untilSending());
             if (limit.isPresent()) {
                 return new Result.Failure<>(limit.get());
             }
@@ -103,7 +103,7 @@ public record ApiClient<K extends Secret, T>(
             return Optional.of(NO_TIME);
         }
         return quota.acquire(call, context.priority(), context.left())
-                .map(wait -> ApiFailure.rateLimited(
+                .map(wait -> ApiFailure.deferred(
                         wait,
                         "not sent: the rate limit of " + vendor + " allows the next call in "
                                 + wait.plusMillis(999).toSeconds() + " s"));

@@ -40,7 +40,7 @@ public record CallContext(Supplier<Priority> priority, Deadline deadline) {
     }
 
     /** The time in which a call may wait for a rate limit. One that is sent later would cost a token and end without an answer. */
-    CallContext beforeAnswer() {
+    CallContext untilSending() {
         long answer = Math.clamp(left().toNanos() / 4, 0, ANSWER_TIME.toNanos());
         return new CallContext(priority, new Deadline(deadline.nanos() - answer));
     }

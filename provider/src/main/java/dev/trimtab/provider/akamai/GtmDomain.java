@@ -187,7 +187,7 @@ final class GtmDomain {
             }
             known = true;
             listedAt = listedFrom;
-        } else if (exchange.failure().filter(why -> why.is(Kind.RATE_LIMITED)).isEmpty()) {
+        } else if (exchange.failure().filter(ApiFailure::throttled).isEmpty()) {
             listAgainAt = System.nanoTime() + NO_LIST_FOR.toNanos();
         }
     }

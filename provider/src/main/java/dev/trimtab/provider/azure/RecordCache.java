@@ -28,10 +28,10 @@ final class RecordCache {
     private static final Duration READ_BACK_WITHIN = Duration.ofSeconds(10);
 
     /** See {@link #lookUpHold}. */
-    private static final Duration RENEWED_WITHIN = Duration.ofSeconds(15);
+    private static final Duration EXPIRED_LIST_GRACE = Duration.ofSeconds(15);
 
     private static final ApiFailure LATE =
-            ApiFailure.rateLimited(AzureQuota.PAUSE, "not read: listing all records takes longer than the time limit");
+            ApiFailure.deferred(AzureQuota.PAUSE, "not read: listing all records takes longer than the time limit");
 
     private final BiFunction<String, CallContext, Result<List<ObjectNode>>> single;
     private final BiFunction<Optional<String>, CallContext, Result<Page>> pages;
@@ -113,12 +113,13 @@ final class RecordCache {
                         })
                         : list(now, context).map(all -> newestHold(name, all));
         boolean noTime = context.priority().get() == Priority.FAILOVER
-                && found.failure()
-                        .filter(why -> why.is(ApiFailure.Kind.RATE_LIMITED))
-                        .isPresent();
+                && found.failure().filter(ApiFailure::throttled).isPresent();
         return lastComplete
                 .filter(last -> noTime
-                        && last.started.plus(listMaxAge).plus(RENEWED_WITHIN).isAfter(clock.instant()))
+                        && last.started
+                                .plus(listMaxAge)
+                                .plus(EXPIRED_LIST_GRACE)
+                                .isAfter(clock.instant()))
                 .map(last -> Result.of(newestHold(name, last)))
                 .orElse(found);
     }

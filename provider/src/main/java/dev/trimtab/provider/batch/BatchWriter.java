@@ -101,7 +101,7 @@ public abstract class BatchWriter<W> {
     private static <W> void refuse(PendingRequest<W, WriteResult> one, Duration pause) {
         if (one.claim()) {
             one.answer(new WriteResult.Throttled(
-                    pause.compareTo(ApiFailure.RETRY_AFTER) > 0 ? pause : ApiFailure.RETRY_AFTER));
+                    pause.compareTo(ApiFailure.RETRY_AFTER) > 0 ? pause : ApiFailure.RETRY_AFTER, true));
         }
     }
 

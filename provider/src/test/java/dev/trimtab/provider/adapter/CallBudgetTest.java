@@ -95,7 +95,7 @@ class CallBudgetTest {
     void a_wait_for_the_limit_leaves_time_for_the_answer() {
         CallContext call = CallContext.ordinary(Duration.ofHours(1));
 
-        assertThat(call.beforeAnswer().deadline().nanos())
+        assertThat(call.untilSending().deadline().nanos())
                 .isEqualTo(call.deadline().nanos() - 500_000_000);
     }
 

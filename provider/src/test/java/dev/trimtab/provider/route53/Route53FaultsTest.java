@@ -194,7 +194,8 @@ class Route53FaultsTest extends Route53TestCase {
             for (int i = 0; i < 5; i++) {
                 read(slow, OTHER);
             }
-            assertThat(slow.apply(change, Duration.ofMillis(50))).isInstanceOf(WriteResult.Throttled.class);
+            assertThat(slow.apply(change, Duration.ofMillis(50)))
+                    .isEqualTo(new WriteResult.Throttled(Duration.ofSeconds(2), true));
             assertThat(writes()).isZero();
         }
     }
