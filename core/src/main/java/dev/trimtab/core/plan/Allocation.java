@@ -29,50 +29,6 @@ import java.util.stream.Stream;
  * <p>Regions have no priorities, because no installation has needed them.
  */
 final class Allocation {
-    /**
-     * Users of one region who are to be moved.
-     *
-     * @param from the target that they leave; empty for users without one
-     * @param to where they may go: the first group that has room, divided by weight
-     */
-    record Users(RegionId region, Optional<CdnId> from, int bp, List<List<CdnId>> to) {
-        /** The target that they leave. */
-        Target source(Situation situation) {
-            return situation.target(region, from.orElseThrow());
-        }
-
-        private Users left(int rest) {
-            return new Users(region, from, rest, to);
-        }
-
-        Users toward(List<List<CdnId>> others) {
-            return new Users(region, from, bp, others);
-        }
-
-        /** With only some of their targets. */
-        Users onlyTo(Situation situation, Predicate<Target> allowed) {
-            return toward(without(to, cdn -> !allowed.test(situation.target(region, cdn))));
-        }
-
-        /** All targets that they may go to, the best first. */
-        Stream<Target> destinations(Situation situation) {
-            return to.stream().flatMap(List::stream).map(cdn -> situation.target(region, cdn));
-        }
-
-        /** Without the targets for which users of the same region wait: these can take any room there themselves. */
-        private Users avoiding(List<Users> waiting) {
-            List<CdnId> awaited = waiting.stream()
-                    .filter(others -> others.region.equals(region))
-                    .flatMap(others -> others.to.stream().flatMap(List::stream))
-                    .toList();
-            return toward(without(to, awaited::contains));
-        }
-
-        /** They go to this origin only if no other target has room: a CDN loads it less, even with a cold cache. */
-        private Users last(CdnId origin) {
-            return toward(withLast(to, origin::equals));
-        }
-    }
 
     /** Serving this many more users is worth moving all of them to a cold cache. */
     private static final int CLEARLY_MORE_BP = 2_000;
@@ -97,27 +53,6 @@ final class Allocation {
         this.limits = limits;
         this.use = use;
         start.forEach((region, bp) -> shares.put(region, new TreeMap<>(bp)));
-    }
-
-    /** Groups of targets without some of them. */
-    static List<List<CdnId>> without(List<List<CdnId>> groups, Predicate<CdnId> excluded) {
-        return groups.stream()
-                .map(group -> group.stream().filter(excluded.negate()).toList())
-                .filter(group -> !group.isEmpty())
-                .toList();
-    }
-
-    /** Groups of targets in which some come after all others. */
-    static List<List<CdnId>> withLast(List<List<CdnId>> groups, Predicate<CdnId> last) {
-        return Stream.concat(without(groups, last).stream(), without(groups, last.negate()).stream())
-                .toList();
-    }
-
-    /** The same within each group. */
-    static List<List<CdnId>> withLastInEach(List<List<CdnId>> groups, Predicate<CdnId> last) {
-        return groups.stream()
-                .flatMap(group -> withLast(List.of(group), last).stream())
-                .toList();
     }
 
     /** The same shares, to be continued up to another part of the limits. */
@@ -180,7 +115,7 @@ final class Allocation {
         }
         return flows.stream()
                 .filter(flow -> flow.leftBp > 0)
-                .map(flow -> flow.users.left(flow.leftBp))
+                .map(flow -> flow.users.part(flow.leftBp))
                 .toList();
     }
 
@@ -188,7 +123,7 @@ final class Allocation {
      * Moves users of failed targets with {@link #moveWithRoom}. If the room does not suffice for all, their {@link Priority} decides.
      * Returns those who stay.
      */
-    List<Users> failOver(List<Users> all, Function<Target, List<List<CdnId>>> others) {
+    List<Users> failOver(List<Users> all, Function<Target, Ranking> others) {
         Map<Priority, List<Users>> byPriority = all.stream()
                 .collect(Collectors.groupingBy(users -> priority(users, all), TreeMap::new, Collectors.toList()));
         List<Users> served = toWorkingTargets(all);
@@ -206,8 +141,7 @@ final class Allocation {
 
     private List<Users> stillThere(List<Users> all) {
         return all.stream()
-                .map(users -> users.left(
-                        Math.min(users.bp(), heldBp(users.region(), users.from().orElseThrow()))))
+                .map(users -> users.part(heldBp(users.source())))
                 .filter(users -> users.bp() > 0)
                 .toList();
     }
@@ -222,9 +156,9 @@ final class Allocation {
     }
 
     private Priority priority(Users users, List<Users> all) {
-        Target from = users.source(situation);
+        Target from = users.source();
         boolean othersGetNothing = all.stream()
-                .map(others -> others.source(situation))
+                .map(Users::source)
                 .anyMatch(other -> !other.cdn().equals(from.cdn()) && other.servesNothing());
         if (!from.unhealthy() || !othersGetNothing) {
             return Priority.NORMAL;
@@ -241,28 +175,22 @@ final class Allocation {
      *
      * @param others where users of a full target may go
      */
-    List<Users> moveWithRoom(List<Users> all, Function<Target, List<List<CdnId>>> others) {
+    List<Users> moveWithRoom(List<Users> all, Function<Target, Ranking> others) {
         return moveWithRoom(all, others, UnaryOperator.identity());
     }
 
     /** Moves only the given users. If a target is full, those who have another choice go there, and leave its room to the rest. */
-    List<Users> moveAlone(List<Users> all, Function<Target, List<List<CdnId>>> others) {
+    List<Users> moveAlone(List<Users> all, Function<Target, Ranking> others) {
         return moveWithRoom(
-                all,
-                others,
-                users -> users.left(
-                        Math.max(0, users.bp() - users.source(situation).heldBp())));
+                all, others, users -> users.part(users.bp() - users.source().heldBp()));
     }
 
     /** @param movable those of a target's users who may make room */
-    private List<Users> moveWithRoom(
-            List<Users> all, Function<Target, List<List<CdnId>>> others, UnaryOperator<Users> movable) {
+    private List<Users> moveWithRoom(List<Users> all, Function<Target, Ranking> others, UnaryOperator<Users> movable) {
         List<Users> left = move(all);
         if (!situation.oneAnswer()) {
             for (CapacityLimits.Limit limit : List.copyOf(full)) {
-                Stream<Target> own = situation.regions().stream()
-                        .filter(limit.regions()::contains)
-                        .map(region -> situation.target(region, limit.cdn()));
+                Stream<Target> own = limit.regions().stream().map(region -> situation.target(region, limit.cdn()));
                 left = makeRoom(
                         left,
                         limit,
@@ -292,20 +220,17 @@ final class Allocation {
         return best;
     }
 
-    private Users byMisses(Users users, CapacityLimits.Limit origin) {
-        ToDoubleFunction<CdnId> misses = cdn -> {
-            Target to = situation.target(users.region(), cdn);
-            return to.edge() && works(to) ? origin.cost(users.region(), cdn) : Double.MAX_VALUE;
-        };
-        return users.toward(users.to().stream()
+    private static Users byMisses(Users users, CapacityLimits.Limit origin) {
+        ToDoubleFunction<Target> misses = to -> to.edge() && works(to) ? origin.cost(to) : Double.MAX_VALUE;
+        return users.toward(new Ranking(users.to().groups().stream()
                 .sorted(Comparator.comparingDouble(
                         group -> group.stream().mapToDouble(misses).max().orElseThrow()))
-                .toList());
+                .toList()));
     }
 
     /** How many of these users would get no working target. */
     private int unservedBp(List<Users> all) {
-        return sum(with(use).move(toWorkingTargets(all)));
+        return Users.sum(with(use).move(toWorkingTargets(all)));
     }
 
     private static boolean works(Target to) {
@@ -314,9 +239,7 @@ final class Allocation {
 
     /** Leaves out failing edges, and sorry pages, which have no verdict. */
     private List<Users> toWorkingTargets(List<Users> all) {
-        return all.stream()
-                .map(users -> users.onlyTo(situation, Allocation::works))
-                .toList();
+        return all.stream().map(users -> users.onlyTo(Allocation::works)).toList();
     }
 
     /**
@@ -329,7 +252,7 @@ final class Allocation {
         }
         Allocation more = new Allocation(situation, limits.duringOutage(), use, shares);
         more.move(waiting.stream()
-                .filter(users -> users.source(situation).unhealthyEdge() || situation.sorryPageOutlastsOutage())
+                .filter(users -> users.source().unhealthyEdge() || situation.sorryPageOutlastsOutage())
                 .map(this::toBestCaches)
                 .toList());
         shares.putAll(more.shares);
@@ -338,51 +261,54 @@ final class Allocation {
 
     /** Where a cache, or a better one, has yet to warm up, waiting makes room without the headroom. In a long outage, that is too slow. */
     private Users toBestCaches(Users users) {
-        List<Target> cold =
-                users.destinations(situation).filter(to -> !to.warmEdge()).toList();
-        Predicate<Target> ready = users.source(situation).longDead() ? Target::edge : Target::warmEdge;
-        return users.onlyTo(situation, ready.and(to -> cold.stream().noneMatch(other -> other.cachesBetterThan(to))));
+        List<Target> cold = users.to().all().filter(to -> !to.warmEdge()).toList();
+        Predicate<Target> ready = users.source().longDead() ? Target::edge : Target::warmEdge;
+        return users.onlyTo(ready.and(to -> cold.stream().noneMatch(other -> other.cachesBetterThan(to))));
     }
 
-    private Users usersOf(Target from, List<List<CdnId>> to) {
-        return new Users(from.region(), Optional.of(from.cdn()), heldBp(from.region(), from.cdn()), to);
+    private Users usersOf(Target from, Ranking to) {
+        return new Users(from, heldBp(from), to);
     }
 
     /** Users of edges who would cause fewer misses at another one. That must be warm, and fail nowhere: an outage may spread. */
-    private Stream<Users> toBetterCaches(CapacityLimits.Limit origin, Function<Target, List<List<CdnId>>> others) {
+    private Stream<Users> toBetterCaches(CapacityLimits.Limit origin, Function<Target, Ranking> others) {
         return origin.regions().stream()
                 .flatMap(situation::targets)
                 .filter(from -> from.spec().cache().isPresent() && !from.leaving())
                 .map(from -> usersOf(from, others.apply(from))
-                        .onlyTo(
-                                situation,
-                                to -> to.cachesBetterThan(from)
-                                        && to.warmEdge()
-                                        && to.inAllRegions().noneMatch(Target::leaving)));
+                        .onlyTo(to -> to.cachesBetterThan(from)
+                                && to.warmEdge()
+                                && to.inAllRegions().noneMatch(Target::leaving)));
     }
 
     private List<Users> makeRoom(List<Users> waiting, CapacityLimits.Limit limit, Stream<Users> others) {
-        List<Users> movable = others.map(users -> limit.origin() ? users : users.avoiding(waiting))
-                .filter(users -> !users.to().isEmpty())
+        // Those who wait can take any room at their own destinations themselves.
+        List<Target> awaited =
+                waiting.stream().flatMap(users -> users.to().all()).toList();
+        List<Users> movable = others.map(users -> users.onlyTo(to -> limit.origin() || !awaited.contains(to)))
+                .filter(Users::mayMove)
                 .map(this::keepingAnEdge)
                 .toList();
-        List<Users> following = limit.origin()
-                ? waiting.stream().map(users -> users.last(limit.cdn())).toList()
-                : waiting;
+        // A full origin is their last choice: a CDN loads it less, even with a cold cache.
+        List<Users> following = waiting.stream()
+                .map(users ->
+                        users.preferring(to -> !limit.origin() || !to.cdn().equals(limit.cdn())))
+                .toList();
         CapacityLimits exchange = limits.allowingOriginLoadOf(shares);
         List<Users> best = waiting;
         Allocation room = this;
         for (double part : partsToTry(load(limit, waiting), load(limit, movable))) {
             List<Users> leaving = movable.stream()
-                    .map(users -> users.left((int) Math.ceil(users.bp() * part - 1e-9)))
+                    .map(users -> users.part((int) Math.ceil(users.bp() * part - 1e-9)))
                     .toList();
             // Two attempts: in the second, others may also take the places of those who wait.
             for (List<Users> uncounted : List.of(List.<Users>of(), waiting)) {
                 Allocation more = new Allocation(situation, exchange, use, shares);
                 more.moveWithout(uncounted, leaving);
                 List<Users> left = more.move(following);
-                boolean enough =
-                        left.isEmpty() ? !best.isEmpty() : sum(left) <= sum(best) - (room == this ? Goals.MORE_BP : 1);
+                boolean enough = left.isEmpty()
+                        ? !best.isEmpty()
+                        : Users.sum(left) <= Users.sum(best) - (room == this ? Goals.MORE_BP : 1);
                 if (enough && exchange.fit(shares, more.shares, use).part() == 1) {
                     best = left;
                     room = more;
@@ -402,8 +328,8 @@ final class Allocation {
 
     /** A few users stay on an edge if the others can only go to an origin. Otherwise the rule {@code live-edge} could hold all moves. */
     private Users keepingAnEdge(Users users) {
-        return users.source(situation).edge() && users.destinations(situation).noneMatch(Target::edge)
-                ? users.left(Math.max(0, users.bp() - CapacityLimits.TRICKLE_BP))
+        return users.source().edge() && users.to().all().noneMatch(Target::edge)
+                ? users.part(users.bp() - CapacityLimits.TRICKLE_BP)
                 : users;
     }
 
@@ -418,20 +344,16 @@ final class Allocation {
     /** The load of users when they are on the target of this limit. */
     private static double load(CapacityLimits.Limit limit, List<Users> all) {
         return all.stream()
-                .filter(users -> !users.to().isEmpty())
+                .filter(Users::mayMove)
                 .mapToDouble(users -> users.bp() * limit.cost(users.region(), limit.cdn()))
                 .sum();
     }
 
     /** Moves users as if some others had left their targets already. */
     private void moveWithout(List<Users> uncounted, List<Users> moving) {
-        uncounted.forEach(users -> in(users.region()).merge(users.from().orElseThrow(), -users.bp(), Integer::sum));
+        uncounted.forEach(users -> add(users.source(), -users.bp()));
         move(moving);
-        uncounted.forEach(users -> in(users.region()).merge(users.from().orElseThrow(), users.bp(), Integer::sum));
-    }
-
-    static int sum(List<Users> all) {
-        return all.stream().mapToInt(Users::bp).sum();
+        uncounted.forEach(users -> add(users.source(), users.bp()));
     }
 
     /**
@@ -441,15 +363,15 @@ final class Allocation {
     void force(List<Users> all, Map<RegionId, SortedMap<CdnId, Integer>> published) {
         for (Users users : all) {
             int left = users.bp();
-            for (CdnId cdn : users.to().stream().flatMap(List::stream).toList()) {
+            for (Target to : users.to().all().toList()) {
                 SortedMap<CdnId, Integer> before = published.getOrDefault(users.region(), Collections.emptySortedMap());
-                int stay = Math.clamp(before.getOrDefault(cdn, 0) - heldBp(users.region(), cdn), 0, left);
-                move(users.region(), users.from(), cdn, stay);
+                int stay = Math.clamp(before.getOrDefault(to.cdn(), 0) - heldBp(to), 0, left);
+                move(users, to.cdn(), stay);
                 left -= stay;
             }
-            divideExcess(left, users.region(), users.to().getFirst()).forEach((cdn, bp) -> {
-                move(users.region(), users.from(), cdn, bp);
-                reduceOverload(new Users(users.region(), Optional.of(cdn), bp, users.to()));
+            divideExcess(left, users.region(), users.to().best()).forEach((cdn, bp) -> {
+                move(users, cdn, bp);
+                reduceOverload(new Users(situation.target(users.region(), cdn), bp, users.to()));
             });
         }
     }
@@ -459,44 +381,44 @@ final class Allocation {
         if (!situation.oneAnswer()) {
             return;
         }
-        CdnId on = users.from().orElseThrow();
-        for (Target to : users.destinations(situation).toList()) {
+        Target on = users.source();
+        for (Target to : users.to().all().toList()) {
             Allocation other = with(use);
-            other.move(users.region(), Optional.of(on), to.cdn(), users.bp());
+            other.move(new Users(on, users.bp(), users.to()), to.cdn(), users.bp());
             if (to.availableEdge()
                     && to.readyForMore()
                     && limits.allowAtOrigins(shares, other.shares)
                     && limits.overloadBp(other.shares) + CLEARLY_MORE_BP <= limits.overloadBp(shares)) {
                 shares.putAll(other.shares);
-                on = to.cdn();
+                on = to;
             }
         }
     }
 
     /** Where all edges are full, each exceeds its capacity by the same factor. By weight, the smallest could get the whole excess. */
-    private SortedMap<CdnId, Integer> divideExcess(int users, RegionId region, List<CdnId> targets) {
+    private SortedMap<CdnId, Integer> divideExcess(int users, RegionId region, List<Target> targets) {
         Map<CdnId, Long> capacities = new HashMap<>();
         stopping(region)
-                .filter(limit -> !limit.origin() && targets.contains(limit.cdn()))
+                .filter(limit -> !limit.origin() && targets.stream().anyMatch(limit::appliesTo))
                 .forEach(limit -> capacities.merge(
                         limit.cdn(),
                         Math.max(1, Math.round(limit.limitBp() / limit.cost(region, limit.cdn()))),
                         Math::min));
         return situation.oneAnswer() || capacities.size() < targets.size()
-                ? divide(users, region, targets)
+                ? divide(users, targets)
                 : Shares.apportion(users, capacities);
     }
 
     /** Users on their way to one group of targets after the other. */
     private static final class Flow {
         private final Users users;
-        private final Iterator<List<CdnId>> groups;
-        private List<CdnId> to = List.of();
+        private final Iterator<List<Target>> groups;
+        private List<Target> to = List.of();
         private int leftBp;
 
         Flow(Users users) {
             this.users = users;
-            this.groups = users.to().iterator();
+            this.groups = users.to().groups().iterator();
             this.leftBp = users.bp();
         }
 
@@ -515,8 +437,8 @@ final class Allocation {
             Allocation all = with(use);
             List<SortedMap<CdnId, Integer>> wanted = new ArrayList<>();
             for (Flow flow : open) {
-                SortedMap<CdnId, Integer> gains = all.divide(flow.leftBp, flow.users.region(), flow.to);
-                gains.forEach((cdn, bp) -> all.move(flow.users.region(), flow.users.from(), cdn, bp));
+                SortedMap<CdnId, Integer> gains = all.divide(flow.leftBp, flow.to);
+                gains.forEach((cdn, bp) -> all.move(flow.users, cdn, bp));
                 wanted.add(gains);
             }
             CapacityLimits.Fit fit = limits.fit(shares, all.shares, use);
@@ -526,7 +448,7 @@ final class Allocation {
                 Flow flow = open.get(i);
                 wanted.get(i).forEach((cdn, bp) -> {
                     int moved = (int) Math.floor(bp * part + 1e-9);
-                    move(flow.users.region(), flow.users.from(), cdn, moved);
+                    move(flow.users, cdn, moved);
                     flow.leftBp -= moved;
                 });
             }
@@ -535,55 +457,49 @@ final class Allocation {
             }
             CapacityLimits.Limit limit = fit.by().get();
             full.add(limit);
-            open.forEach(flow -> flow.to.removeIf(cdn -> loads(limit, flow, cdn)));
+            open.forEach(flow -> flow.to.removeIf(to -> loads(limit, flow.users, to)));
         }
     }
 
     /** Whether users load a limit more on this target than where they come from. */
-    private boolean loads(CapacityLimits.Limit limit, Flow flow, CdnId on) {
-        RegionId region = flow.users.region();
-        if (use.ignoresMisses()) {
-            return on.equals(limit.cdn()) && limit.cost(region, on) > 0;
-        }
-        return limit.cost(region, on)
-                > flow.users.from().map(from -> limit.cost(region, from)).orElse(0.0) + 1e-9;
+    private boolean loads(CapacityLimits.Limit limit, Users users, Target on) {
+        return use.ignoresMisses()
+                ? limit.appliesTo(on)
+                : limit.cost(on) > users.from().map(limit::cost).orElse(0.0) + 1e-9;
     }
 
-    private void move(RegionId region, Optional<CdnId> from, CdnId to, int bp) {
+    private void move(Users users, CdnId to, int bp) {
         if (bp > 0) {
-            from.ifPresent(cdn -> in(region).merge(cdn, -bp, Integer::sum));
-            in(region).merge(to, bp, Integer::sum);
+            users.from().ifPresent(from -> add(from, -bp));
+            add(situation.target(users.region(), to), bp);
         }
+    }
+
+    private void add(Target target, int bp) {
+        in(target.region()).merge(target.cdn(), bp, Integer::sum);
     }
 
     /** Divides users among targets so that the shares approach the weights. No target loses any. */
-    private SortedMap<CdnId, Integer> divide(int users, RegionId region, List<CdnId> targets) {
+    private SortedMap<CdnId, Integer> divide(int users, List<Target> targets) {
         if (situation.oneAnswer() || targets.size() == 1) {
-            return new TreeMap<>(Map.of(
-                    targets.stream()
-                            .map(cdn -> situation.target(region, cdn))
-                            .max(Target.PREFERRED)
-                            .orElseThrow()
-                            .cdn(),
-                    users));
+            return new TreeMap<>(
+                    Map.of(Collections.max(targets, Target.PREFERRED).cdn(), users));
         }
-        List<CdnId> open = new ArrayList<>(targets);
+        List<Target> open = new ArrayList<>(targets);
         while (true) {
             Map<CdnId, Long> weights = new HashMap<>();
-            open.forEach(cdn -> weights.put(
-                    cdn, (long) Math.max(1, situation.target(region, cdn).weight())));
-            int total =
-                    users + open.stream().mapToInt(cdn -> heldBp(region, cdn)).sum();
+            open.forEach(to -> weights.put(to.cdn(), (long) Math.max(1, to.weight())));
+            int total = users + open.stream().mapToInt(this::heldBp).sum();
             SortedMap<CdnId, Integer> parts = Shares.apportion(total, weights);
-            boolean above = open.removeIf(cdn -> parts.getOrDefault(cdn, 0) < heldBp(region, cdn));
+            boolean above = open.removeIf(to -> parts.getOrDefault(to.cdn(), 0) < heldBp(to));
             if (!above) {
-                parts.replaceAll((cdn, bp) -> bp - heldBp(region, cdn));
+                open.forEach(to -> parts.computeIfPresent(to.cdn(), (cdn, bp) -> bp - heldBp(to)));
                 return parts;
             }
         }
     }
 
-    private int heldBp(RegionId region, CdnId cdn) {
-        return in(region).getOrDefault(cdn, 0);
+    private int heldBp(Target target) {
+        return in(target.region()).getOrDefault(target.cdn(), 0);
     }
 }

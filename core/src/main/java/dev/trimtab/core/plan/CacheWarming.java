@@ -14,7 +14,7 @@ import java.util.function.Predicate;
  * @param base the shares before the move
  * @param waiting the users who cannot move
  */
-record CacheWarming(Situation situation, CapacityLimits limits, Plan base, List<Allocation.Users> waiting) {
+record CacheWarming(Situation situation, CapacityLimits limits, Plan base, List<Users> waiting) {
     /**
      * Moves one percent of each region to a cold cache that its waiting users need; empty if there is none. For users of a dead edge,
      * the origin's limit does not count: the expected load contains misses that the edge no longer sends.
@@ -22,17 +22,17 @@ record CacheWarming(Situation situation, CapacityLimits limits, Plan base, List<
     Optional<Proposal> propose(Why why, BiConsumer<RegionId, String> notes) {
         Predicate<Target> needed = why == Why.FAILOVER || why == Why.OPERATOR ? neededLater() : usefulWhenWarm();
         Plan plan = base;
-        for (Allocation.Users users : waiting) {
+        for (Users users : waiting) {
             RegionId region = users.region();
-            Target from = users.source(situation);
+            Target from = users.source();
             boolean dead = why == Why.FAILOVER && from.unhealthyEdge();
-            for (Target to : users.destinations(situation).toList()) {
+            for (Target to : users.to().all().toList()) {
                 if (to.cacheUnused() && needed.test(to) && plan.in(region).equals(base.in(region))) {
                     Allocation more = new Allocation(situation, limits, plan)
                             .with(dead ? CapacityLimits.Use.DIRECT : CapacityLimits.Use.HEADROOM);
-                    Allocation.Users few = new Allocation.Users(
-                            region, users.from(), CapacityLimits.TRICKLE_BP, List.of(List.of(to.cdn())));
-                    if (users.bp() >= few.bp() && more.move(List.of(few)).isEmpty()) {
+                    Users few = users.part(CapacityLimits.TRICKLE_BP).onlyTo(to::equals);
+                    if (few.bp() == CapacityLimits.TRICKLE_BP
+                            && more.move(List.of(few)).isEmpty()) {
                         plan = more.plan();
                         notes.accept(
                                 region,
@@ -62,9 +62,7 @@ record CacheWarming(Situation situation, CapacityLimits limits, Plan base, List<
     }
 
     private boolean cachesBetterThanOneInUse(Target edge) {
-        return situation
-                .probed(edge.region())
-                .anyMatch(other -> other.heldBp() > 0 && !other.leaving() && edge.cachesBetterThan(other));
+        return edge.others().anyMatch(other -> other.heldBp() > 0 && !other.leaving() && edge.cachesBetterThan(other));
     }
 
     private Allocation movedWhenWarm() {

@@ -80,6 +80,10 @@ public final class CapacityLimits {
             return ofRegion == null ? 0 : ofRegion.getOrDefault(on, 0.0);
         }
 
+        double cost(Target on) {
+            return cost(on.region(), on.cdn());
+        }
+
         /** The regions whose users count for this limit. */
         List<RegionId> regions() {
             return cost.keySet().stream()
@@ -88,7 +92,7 @@ public final class CapacityLimits {
         }
 
         boolean appliesTo(Target target) {
-            return cdn.equals(target.cdn()) && regions().contains(target.region());
+            return cdn.equals(target.cdn()) && cost(target) > 0;
         }
 
         /** The load that a plan causes. */
@@ -377,9 +381,7 @@ public final class CapacityLimits {
 
     /** Whether the users of both targets count for the same limit. */
     boolean sharedBy(Target one, Target other) {
-        return limits.stream()
-                .anyMatch(limit ->
-                        limit.cost(one.region(), one.cdn()) > 0 && limit.cost(other.region(), other.cdn()) > 0);
+        return limits.stream().anyMatch(limit -> limit.cost(one) > 0 && limit.cost(other) > 0);
     }
 
     /** Whether the published shares leave a target hardly any room. */

@@ -1,6 +1,5 @@
 package dev.trimtab.core.plan;
 
-import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.RegionId;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,13 +22,12 @@ sealed interface Departures permits Failovers, Drains, PartialMoves {
      * @param users who should leave, and where they may go; they stay when that is empty
      * @param stays why they stay; empty when they may go
      */
-    record Departure(Allocation.Users users, Optional<String> stays) {
+    record Departure(Users users, Optional<String> stays) {
         /** Some users of a target who may go to others. Where there are none, a reason makes them a departure that waits. */
-        static Optional<Departure> of(Target from, int bp, List<List<CdnId>> to, Supplier<Optional<String>> reason) {
+        static Optional<Departure> of(Target from, int bp, Ranking to, Supplier<Optional<String>> reason) {
             Optional<String> stays = to.isEmpty() ? reason.get() : Optional.empty();
             return bp > 0 && (!to.isEmpty() || stays.isPresent())
-                    ? Optional.of(
-                            new Departure(new Allocation.Users(from.region(), Optional.of(from.cdn()), bp, to), stays))
+                    ? Optional.of(new Departure(new Users(from, bp, to), stays))
                     : Optional.empty();
         }
     }

@@ -1,7 +1,6 @@
 package dev.trimtab.core.plan;
 
 import dev.trimtab.core.health.Verdict;
-import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.RegionId;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -45,44 +44,35 @@ record Destinations(Situation situation, RegionId region, Planner.Refused refuse
                 Comparator.comparing(Place::rank).thenComparingInt(Place::betterEdges);
     }
 
-    /** Targets that may take users, in groups, the best first. */
-    List<List<CdnId>> ranked(Predicate<Target> may) {
+    /** Targets that may take users. */
+    Ranking ranked(Predicate<Target> may) {
         return ranked(may, to -> to.in() || (to.returning() && to.healthy()));
     }
 
     /** @param inUse the targets that count as in use for this move */
-    List<List<CdnId>> ranked(Predicate<Target> may, Predicate<Target> inUse) {
+    Ranking ranked(Predicate<Target> may, Predicate<Target> inUse) {
         List<Target> all = situation
                 .targets(region)
                 .filter(may)
                 .filter(to -> !refused.refuses(to) && to.barred().isEmpty() && (!to.drained() || to.lastResort()))
                 .toList();
-        Map<Place, List<CdnId>> byPlace = all.stream()
+        Map<Place, List<Target>> byPlace = all.stream()
                 .collect(Collectors.groupingBy(
-                        to -> place(to, all, inUse),
-                        () -> new TreeMap<>(Place.BEST_FIRST),
-                        Collectors.mapping(Target::cdn, Collectors.toList())));
-        List<List<CdnId>> groups = new ArrayList<>();
-        byPlace.forEach((place, cdns) -> {
+                        to -> place(to, all, inUse), () -> new TreeMap<>(Place.BEST_FIRST), Collectors.toList()));
+        List<List<Target>> groups = new ArrayList<>();
+        byPlace.forEach((place, equal) -> {
             if (place.rank() == Rank.IN_USE) {
-                groups.add(cdns);
+                groups.add(equal);
             } else {
-                boolean byErrors = cdns.stream().map(this::target).anyMatch(Destinations::reportsErrorsBeforeUse);
+                boolean byErrors = equal.stream().anyMatch(Destinations::reportsErrorsBeforeUse);
                 situation.name().fallbackOrder().stream()
-                        .filter(cdns::contains)
-                        .sorted(Comparator.comparingDouble(cdn -> byErrors ? SignalGate.failingPart(target(cdn)) : 0))
-                        .forEach(cdn -> groups.add(List.of(cdn)));
+                        .map(cdn -> situation.target(region, cdn))
+                        .filter(equal::contains)
+                        .sorted(Comparator.comparingDouble(to -> byErrors ? SignalGate.failingPart(to) : 0))
+                        .forEach(to -> groups.add(List.of(to)));
             }
         });
-        return groups;
-    }
-
-    /** A target with errors gets only those who fit on none of its equals, even if only one network or a signal shows them. */
-    List<List<CdnId>> faultlessFirst(List<List<CdnId>> groups) {
-        return Allocation.withLastInEach(
-                groups,
-                cdn -> target(cdn).showsErrors()
-                        || SignalGate.errors(target(cdn)).isPresent());
+        return new Ranking(groups);
     }
 
     /** Whatever its own rank is, a target comes after the edges that fail far less. A first plan keeps to the weights. */
@@ -146,8 +136,7 @@ record Destinations(Situation situation, RegionId region, Planner.Refused refuse
             return Rank.STANDBY_WITH_ERRORS;
         }
         boolean slow = edge.verdict().slowOnly()
-                && edge.situation()
-                        .probed(edge.region())
+                && edge.others()
                         .noneMatch(other -> other.standby()
                                 && other.healthy()
                                 && TargetComparison.hasMoreErrors(other.verdict(), edge.verdict()));
@@ -163,9 +152,5 @@ record Destinations(Situation situation, RegionId region, Planner.Refused refuse
         return workedWhenLastSeen || edge.returns().withoutErrors() || OriginErrors.explain(edge)
                 ? Rank.WITHOUT_ERRORS
                 : Rank.DOUBTFUL;
-    }
-
-    private Target target(CdnId cdn) {
-        return situation.target(region, cdn);
     }
 }

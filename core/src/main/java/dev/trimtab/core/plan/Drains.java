@@ -2,7 +2,6 @@ package dev.trimtab.core.plan;
 
 import dev.trimtab.core.health.Verdict;
 import dev.trimtab.core.intervention.Intervention;
-import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.spec.CdnKind;
 import java.util.List;
@@ -23,27 +22,22 @@ record Drains(Situation situation, RegionId region, Planner.Refused refused) imp
                                 + ": no other target may take users")));
     }
 
-    private List<List<CdnId>> takers(Intervention.Drain drain, Target from) {
-        List<List<CdnId>> groups = destinations()
+    private Ranking takers(Intervention.Drain drain, Target from) {
+        Ranking ranking = destinations()
                 .ranked(to -> to.sorryPage()
                         ? replacesOrigin(to, from)
                         : !worseForDrained(to, from)
                                 && !awaitsVerdict(drain, from, to)
                                 && (drain.overridesLiveEdge() || !bringsManyErrors(from, to))
-                                && !badDetour(from, to));
-        return destinations().faultlessFirst(groups).stream()
-                .flatMap(equals ->
-                        Allocation.withLast(
-                                List.of(equals), cdn -> keepsItsSteps(situation.target(region, cdn), equals))
-                                .stream())
-                .toList();
+                                && !badDetour(from, to))
+                .lastInGroup(Target::anySignOfErrors);
+        return ranking.lastInGroup(to -> keepsItsSteps(to, ranking));
     }
 
-    /** A CDN that returns after a fault takes only the rest, if its equals are healthy edges and one has proven that it carries more. */
-    private boolean keepsItsSteps(Target to, List<CdnId> equals) {
-        List<Target> others = targets()
-                .filter(other -> equals.contains(other.cdn()) && !other.returnsAfterFault())
-                .toList();
+    /** A CDN that returns after a fault takes only the rest, if the others of its group are healthy edges and one has proven that it carries more. */
+    private boolean keepsItsSteps(Target to, Ranking ranking) {
+        List<Target> others =
+                ranking.groupOf(to).filter(other -> !other.returnsAfterFault()).toList();
         return to.returnsAfterFault()
                 && others.stream().allMatch(other -> other.availableEdge() && !sharesRoom(other))
                 && others.stream().anyMatch(other -> other.heldBp() > to.heldBp());

@@ -42,7 +42,7 @@ record Failovers(Situation situation, RegionId region, Planner.Refused refused) 
     }
 
     private Optional<Departure> fromSorryPage(Target page) {
-        List<List<CdnId>> to = destinations()
+        Ranking to = destinations()
                 .ranked(
                         other -> (mostlyWorks(other) && edgesAwaitedUntil(other).isEmpty())
                                 || (betterThanNothing(other)
@@ -109,7 +109,7 @@ record Failovers(Situation situation, RegionId region, Planner.Refused refused) 
     /** Whether a target serves users better than a sorry page. */
     static boolean mostlyWorks(Target target) {
         if (target.is(Verdict.State.ORIGIN_FAULT)) {
-            return servesMostPagesOfOrigin(target);
+            return servesMostPagesDespiteOrigin(target);
         }
 
         ProbeCounts newest = target.verdict().evidence().fresh();
@@ -117,15 +117,14 @@ record Failovers(Situation situation, RegionId region, Planner.Refused refused) 
     }
 
     /** The verdict ORIGIN_FAULT does not say how many requests fail. Each failure counts as one of a page, because cached objects may pass. */
-    private static boolean servesMostPagesOfOrigin(Target edge) {
+    private static boolean servesMostPagesDespiteOrigin(Target edge) {
         Evidence evidence = edge.verdict().evidence();
         // A standby waits like the origin, because an edge with a weight may follow.
         Duration wait = edge.standby() ? EDGES_FOLLOW : Duration.ZERO;
         double half = HALF * edge.applicationProbesRatio();
         return evidence.last().ratio() < half
                 && evidence.present().tailBelow(half) < MOSTLY_ALPHA
-                && edge.situation()
-                        .probed(edge.region())
+                && edge.others()
                         .anyMatch(origin -> !origin.edge()
                                 && origin.usable()
                                 && edge.situation()
@@ -151,7 +150,7 @@ record Failovers(Situation situation, RegionId region, Planner.Refused refused) 
                 .map(until -> keeps + PlanReasons.until(until)
                         + " at the latest: the other edges failed less than 5 min ago, or have errors");
         if (waits.isPresent()) {
-            return Departure.of(from, from.heldBp(), List.of(), () -> waits);
+            return Departure.of(from, from.heldBp(), Ranking.NONE, () -> waits);
         }
         Predicate<Target> better = sorryPageOrBetter(failing)
                 .or(other -> !other.sorryPage()
@@ -161,8 +160,8 @@ record Failovers(Situation situation, RegionId region, Planner.Refused refused) 
                                         && TargetComparison.betterInMostNetworks(failing, other.verdict())))
                         && originWaitsUntil(failing, other).isEmpty());
         Predicate<Target> unproven = other -> lacksProof(failing, other);
-        List<List<CdnId>> groups = destinations().ranked(unproven.or(better));
-        List<Target> order = flat(groups).toList();
+        Ranking groups = destinations().ranked(unproven.or(better));
+        List<Target> order = groups.all().toList();
         List<Target> ready = order.stream()
                 .takeWhile(to -> awaitedEdge(failing, order, to).isEmpty())
                 .toList();
@@ -174,35 +173,31 @@ record Failovers(Situation situation, RegionId region, Planner.Refused refused) 
         // Not earlier, or users would follow a flapping CDN back and forth.
         boolean lasting = (from.longDead() && failsNearlyAlways(failing))
                 || targets().anyMatch(page -> sorryPageDue(page, failing));
-        List<List<CdnId>> to = destinations()
+        Ranking to = destinations()
                 .ranked(takes.or(other -> lasting && betterThanNothing(other)).and(other -> !toEdge || other.usable()));
         Optional<String> reports =
-                to.isEmpty() || groups.isEmpty() ? Optional.empty() : NewOutage.awaitedReports(from, groups.getFirst());
+                to.isEmpty() || groups.isEmpty() ? Optional.empty() : NewOutage.awaitedReports(from, groups.best());
         return Departure.of(
                 from,
                 from.heldBp(),
-                reports.isPresent() ? List.of() : inFinalOrder(to),
+                reports.isPresent() ? Ranking.NONE : inFinalOrder(to),
                 () -> Optional.of(keeps + reports.orElseGet(() -> whyStay(from, awaited))));
     }
 
     /** With one answer, a few errors decide between equal targets, because no partial move corrects the choice later. */
-    private List<List<CdnId>> inFinalOrder(List<List<CdnId>> groups) {
-        return situation.oneAnswer() ? destinations().faultlessFirst(groups) : groups;
+    private Ranking inFinalOrder(Ranking groups) {
+        return situation.oneAnswer() ? groups.lastInGroup(Target::anySignOfErrors) : groups;
     }
 
     /** Whether it is an edge, and no other target works. */
     private boolean onlyChoice(Target to) {
-        return to.edge()
-                && targets().noneMatch(other -> !other.cdn().equals(to.cdn()) && other.usable() && !other.drained());
+        return to.edge() && to.others().noneMatch(other -> other.usable() && !other.drained());
     }
 
     /** The end of the sentence that begins with the share that a failing target keeps. */
     private String whyStay(Target from, Optional<Target> awaited) {
         Function<Target, String> proof = other -> other.verdict().proof().sentence(other.cdn(), from.cdn());
-        List<Target> others = situation
-                .probed(region)
-                .filter(other -> !other.cdn().equals(from.cdn()))
-                .toList();
+        List<Target> others = from.others().toList();
         if (!others.isEmpty()
                 && others.stream()
                         .noneMatch(other ->
@@ -320,9 +315,5 @@ record Failovers(Situation situation, RegionId region, Planner.Refused refused) 
         return targets()
                 .filter(from -> from.heldBp() > 0 && from.unhealthy())
                 .anyMatch(from -> targets().anyMatch(to -> TargetComparison.unproven(from.verdict(), to.verdict())));
-    }
-
-    private Stream<Target> flat(List<List<CdnId>> groups) {
-        return groups.stream().flatMap(List::stream).map(cdn -> situation.target(region, cdn));
     }
 }

@@ -91,9 +91,12 @@ record GoalShares(Situation situation, Plan plan, boolean limited, boolean enoug
     private static GoalShares assumed(
             Situation situation, Situation as, Plan base, Refused kept, ToIntFunction<Target> least) {
         GoalShares withEnding = divided(situation, as, base, kept, least);
-        List<Allocation.Users> ending = as.allTargets().stream()
+        List<Users> ending = as.allTargets().stream()
                 .filter(from -> from.ending() && from.shareIn(withEnding.plan) > 0 && !as.pinned(from.region()))
-                .map(from -> toOtherEdges(from, from.shareIn(withEnding.plan), kept))
+                .map(from -> new Users(
+                        from,
+                        from.shareIn(withEnding.plan),
+                        takers(as, from.region(), kept).only(Target::edge)))
                 .toList();
         if (ending.isEmpty()) {
             return withEnding;
@@ -104,13 +107,6 @@ record GoalShares(Situation situation, Plan plan, boolean limited, boolean enoug
         room.move(ending);
         GoalShares all = divided(situation, as, room.plan(), kept, least);
         return new GoalShares(situation, all.plan, all.limited || room.full().isPresent(), all.enough);
-    }
-
-    private static Allocation.Users toOtherEdges(Target from, int bp, Refused refused) {
-        Situation situation = from.situation();
-        RegionId region = from.region();
-        return new Allocation.Users(region, Optional.of(from.cdn()), bp, takers(situation, region, refused))
-                .onlyTo(situation, Target::edge);
     }
 
     private static GoalShares divided(
@@ -148,8 +144,7 @@ record GoalShares(Situation situation, Plan plan, boolean limited, boolean enoug
         Situation situation = target.situation();
         return situation.oneAnswer()
                 && target.returns().doubt().isPresent()
-                && situation
-                        .probed(target.region())
+                && target.others()
                         .anyMatch(other -> other.edge()
                                 && other.weight() > 0
                                 && other.returns().mayGrow()
@@ -180,11 +175,11 @@ record GoalShares(Situation situation, Plan plan, boolean limited, boolean enoug
             ToIntFunction<Target> least,
             BiConsumer<RegionId, String> notes) {
         TreeMap<RegionId, SortedMap<CdnId, Integer>> start = new TreeMap<>();
-        List<Allocation.Users> all = new ArrayList<>();
+        List<Users> all = new ArrayList<>();
         for (RegionId region : situation.regions()) {
             TreeMap<CdnId, Integer> keep = new TreeMap<>(Objects.requireNonNull(base.get(region)));
             start.put(region, keep);
-            List<List<CdnId>> to = takers(situation, region, refused);
+            Ranking to = takers(situation, region, refused);
             if (to.isEmpty() || situation.pinned(region)) {
                 continue;
             }
@@ -202,32 +197,30 @@ record GoalShares(Situation situation, Plan plan, boolean limited, boolean enoug
                     .forEach(target -> keep.computeIfPresent(
                             target.cdn(),
                             (cdn, bp) -> situation.oneAnswer() ? 0 : Math.min(bp, target.configuredBp())));
-            for (CdnId cdn : to.stream().flatMap(List::stream).toList()) {
-                Target target = situation.target(region, cdn);
-                keep.remove(cdn);
+            for (Target target : to.all().toList()) {
+                keep.remove(target.cdn());
                 if (target.weight() == 0 && target.spec().standby()) {
-                    keep.put(cdn, Math.min(target.warmBp(), withoutTarget(keep)));
+                    keep.put(target.cdn(), Math.min(target.warmBp(), withoutTarget(keep)));
                 }
             }
-            for (CdnId cdn : to.getFirst()) {
-                Target target = situation.target(region, cdn);
+            for (Target target : to.best()) {
                 int bp = Math.min(least.applyAsInt(target), withoutTarget(keep));
                 if (target.weight() > 0 && bp > 0) {
-                    keep.put(cdn, bp);
+                    keep.put(target.cdn(), bp);
                 }
             }
             if (withoutTarget(keep) > 0) {
-                all.add(new Allocation.Users(region, Optional.empty(), withoutTarget(keep), to));
+                all.add(new Users(region, Optional.empty(), withoutTarget(keep), to));
             }
         }
         CapacityLimits limits = situation.limits().and(refused.shortening());
         TreeMap<RegionId, String> missing = new TreeMap<>();
         while (true) {
             Allocation first = new Allocation(situation, limits, use, start);
-            List<Allocation.Users> more = first.move(all);
+            List<Users> more = first.move(all);
             boolean lasting = use == CapacityLimits.Use.LASTING && !more.isEmpty();
             Allocation allocation = lasting ? first.with(CapacityLimits.Use.DIRECT) : first;
-            List<Allocation.Users> left = lasting ? allocation.move(more) : more;
+            List<Users> left = lasting ? allocation.move(more) : more;
             allocation
                     .full()
                     .ifPresent(full -> left.forEach(users -> missing.put(
@@ -238,7 +231,7 @@ record GoalShares(Situation situation, Plan plan, boolean limited, boolean enoug
             allocation.force(
                     left.stream().map(users -> orWhereTheyAre(situation, users)).toList(),
                     situation.oneAnswer() ? new TreeMap<>() : base);
-            Set<RegionId> full = left.stream().map(Allocation.Users::region).collect(Collectors.toSet());
+            Set<RegionId> full = left.stream().map(Users::region).collect(Collectors.toSet());
             full.forEach(region -> start.put(region, new TreeMap<>(allocation.in(region))));
             if (!all.removeIf(users -> full.contains(users.region())) || all.isEmpty()) {
                 if (!limits.suffice(allocation.plan())) {
@@ -258,18 +251,13 @@ record GoalShares(Situation situation, Plan plan, boolean limited, boolean enoug
     }
 
     /** Users for whom no other target has room stay on such an origin. */
-    private static Allocation.Users orWhereTheyAre(Situation situation, Allocation.Users users) {
-        List<List<CdnId>> to = new ArrayList<>(users.to());
-        to.add(situation
-                .targets(users.region())
-                .filter(target -> givesBack(target) && !target.leaving())
-                .map(Target::cdn)
-                .toList());
-        return users.toward(to);
+    private static Users orWhereTheyAre(Situation situation, Users users) {
+        Ranking all = Ranking.oneGroup(situation.targets(users.region()));
+        return users.toward(users.to().then(all.only(target -> givesBack(target) && !target.leaving())));
     }
 
     /** The targets that get users by weight, the best first. A first plan also uses those that fail partly. */
-    static List<List<CdnId>> takers(Situation situation, RegionId region, Refused refused) {
+    static Ranking takers(Situation situation, RegionId region, Refused refused) {
         return new Destinations(situation, region, refused)
                 .ranked(to -> !to.sorryPage()
                         && to.in()
@@ -300,9 +288,7 @@ record GoalShares(Situation situation, Plan plan, boolean limited, boolean enoug
             if (!from.edge()) {
                 return ORIGIN;
             }
-            boolean doubtful = from.state() instanceof TargetState.Eased
-                    || from.showsErrors()
-                    || SignalGate.errors(from).isPresent();
+            boolean doubtful = from.reduced() || from.anySignOfErrors();
             return doubtful ? DOUBTFUL_STANDBY : STANDBY;
         }
     }

@@ -70,18 +70,14 @@ final class Goals {
      * Limits for the steps away from ending CDNs. Where an edge can take all of these users, the others get no more than their goal:
      * a rebalancing would move them again. Users who get errors, and those on the last day, take any room.
      */
-    CapacityLimits cappedAtFinalShares(CapacityLimits room, List<Allocation.Users> leaving) {
+    CapacityLimits cappedAtFinalShares(CapacityLimits room, List<Users> leaving) {
         List<Target> capped = new ArrayList<>();
-        for (Allocation.Users users : leaving) {
-            Target from = users.source(situation);
+        for (Users users : leaving) {
+            Target from = users.source();
             if (!from.ending() || from.lastDayBegun() || !from.healthy() || situation.oneAnswer()) {
                 return room;
             }
-            List<Target> first = users.to().stream()
-                    .limit(1)
-                    .flatMap(List::stream)
-                    .map(cdn -> situation.target(users.region(), cdn))
-                    .toList();
+            List<Target> first = users.to().best();
             if (first.stream().anyMatch(Goals::takesAnyShare)) {
                 first.stream().filter(to -> !limits.of(to).isEmpty()).forEach(capped::add);
             }
@@ -115,7 +111,7 @@ final class Goals {
         return !situation.targetStates().allIn()
                 && situation
                         .changed()
-                        .filter(last -> situation.justStepped(last.at()))
+                        .flatMap(last -> situation.pauseEnds(last.at()))
                         .isPresent();
     }
 
@@ -152,16 +148,14 @@ final class Goals {
         if (!situation.anyStandsIn(target.region())) {
             return false;
         }
-        List<Target> others = situation
-                .probed(target.region())
-                .filter(other ->
-                        other.weight() > 0 && !other.leaving() && !other.cdn().equals(target.cdn()))
+        List<Target> others = target.others()
+                .filter(other -> other.weight() > 0 && !other.leaving())
                 .toList();
         // Users on an origin would wait as long as it is degraded. So a limited or slow edge may take them, too.
-        boolean strands =
+        boolean originWouldKeepUsers =
                 situation.originStandsIn(target.region()) && target.returns().limitByHealthBp() == 0;
         Predicate<Target> takes = other -> takesAnyShare(other)
-                || (strands
+                || (originWouldKeepUsers
                         && other.returns().limitByHealthBp() > 0
                         && !other.showsErrors()
                         && other.canEmptyOrigins());
@@ -241,15 +235,15 @@ final class Goals {
     Stuck stuck(Plan plan) {
         Situation then = situation.after(plan);
         Allocation failover = new Allocation(then, limits, plan);
-        int bp = Allocation.sum(failover.move(leaving(then, Why.FAILOVER)));
+        int bp = Users.sum(failover.move(leaving(then, Why.FAILOVER)));
         return new Stuck(bp, bp == 0 ? List.of() : failover.reached());
     }
 
     /** The users who should leave and have targets to go to. */
-    static List<Allocation.Users> leaving(Situation in, Why why) {
+    static List<Users> leaving(Situation in, Why why) {
         return Departures.of(why, in, Refused.NOTHING).stream()
                 .map(Departures.Departure::users)
-                .filter(users -> !users.to().isEmpty())
+                .filter(Users::mayMove)
                 .toList();
     }
 

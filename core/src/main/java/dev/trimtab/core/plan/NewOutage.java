@@ -1,7 +1,6 @@
 package dev.trimtab.core.plan;
 
 import dev.trimtab.core.health.Verdict;
-import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.spec.Automation;
 import dev.trimtab.core.spec.DetectSpec;
 import java.time.Duration;
@@ -56,7 +55,7 @@ public final class NewOutage {
      *
      * @param best the targets that get the users first, with or without proof
      */
-    static Optional<String> awaitedReports(Target from, List<CdnId> best) {
+    static Optional<String> awaitedReports(Target from, List<Target> best) {
         if (!begins(from.verdict())) {
             return Optional.empty();
         }
@@ -70,15 +69,14 @@ public final class NewOutage {
                 .flatMap(until -> stillUnknown(from, best).map(what -> PlanReasons.until(until) + ": " + what));
     }
 
-    private static Optional<String> stillUnknown(Target from, List<CdnId> best) {
+    private static Optional<String> stillUnknown(Target from, List<Target> best) {
         boolean scarce = reachesLimit(from, best);
         if (scarce && inAllRegions(from).count() > 1) {
             return Optional.of("other regions may need the same room");
         }
         // Other targets than the best matter only for users who do not fit.
-        return from.situation()
-                .probed(from.region())
-                .filter(to -> scarce || best.contains(to.cdn()))
+        return from.others()
+                .filter(to -> scarce || best.contains(to))
                 .filter(to -> !to.drained() && TargetComparison.unproven(from.verdict(), to.verdict()))
                 .findFirst()
                 .map(to -> "agents are still probing " + to);
@@ -94,7 +92,7 @@ public final class NewOutage {
     }
 
     /** Whether a limit would stop users if they left in all regions. */
-    private static boolean reachesLimit(Target from, List<CdnId> to) {
+    private static boolean reachesLimit(Target from, List<Target> best) {
         Situation situation = from.situation();
         CapacityLimits limits = situation.limits();
         if (limits.none()) {
@@ -102,7 +100,10 @@ public final class NewOutage {
         }
         Allocation allocation = new Allocation(situation, limits, situation.published());
         allocation.move(inAllRegions(from)
-                .map(one -> new Allocation.Users(one.region(), Optional.of(one.cdn()), one.heldBp(), List.of(to)))
+                .map(one -> new Users(
+                        one,
+                        one.heldBp(),
+                        Ranking.oneGroup(best.stream().map(to -> situation.target(one.region(), to.cdn())))))
                 .toList());
         return allocation.full().isPresent();
     }

@@ -1,9 +1,7 @@
 package dev.trimtab.core.plan;
 
-import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.spec.FailbackSpec;
-import java.util.List;
 import java.util.function.Predicate;
 
 /** Where users of a full target may go in one region: because it is overloaded, or to make room for others. */
@@ -25,13 +23,13 @@ record Overflow(Situation situation, RegionId region, Planner.Refused refused) {
     }
 
     /** Targets for the users of a full one. Empty when a pin keeps them there, or when it does not work. */
-    static List<List<CdnId>> insteadOf(Target full, Planner.Refused refused, Recovered recovered) {
+    static Ranking insteadOf(Target full, Planner.Refused refused, Recovered recovered) {
         return new Overflow(full.situation(), full.region(), refused).othersThan(full, recovered);
     }
 
-    private List<List<CdnId>> othersThan(Target full, Recovered recovered) {
+    private Ranking othersThan(Target full, Recovered recovered) {
         if (situation.pinned(region) || full.unhealthy()) {
-            return List.of();
+            return Ranking.NONE;
         }
         boolean approved =
                 recovered == Recovered.IF_APPROVED || situation.failback().mode() != FailbackSpec.Mode.MANUAL;

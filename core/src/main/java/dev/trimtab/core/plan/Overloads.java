@@ -1,11 +1,9 @@
 package dev.trimtab.core.plan;
 
-import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.plan.Overflow.Recovered;
 import dev.trimtab.core.plan.Planner.Refused;
 import java.util.List;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
@@ -57,37 +55,26 @@ record Overloads(Situation situation, CapacityLimits limits) {
     }
 
     /** From any other target, the weights would bring the users back whenever the demand falls. */
-    private Allocation.Users toPreferred(Allocation.Users users) {
-        return users.onlyTo(situation, to -> Target.PREFERRED.compare(to, users.source(situation)) >= 0);
+    private Users toPreferred(Users users) {
+        return users.onlyTo(to -> Target.PREFERRED.compare(to, users.source()) >= 0);
     }
 
     /** In every region, full targets give up their excess and this percentage of their users. */
-    List<Allocation.Users> overflow(Refused full, Plan plan, Recovered recovered, int percent) {
-        TreeMap<TargetStates.Key, Allocation.Users> leaving = new TreeMap<>();
+    List<Users> overflow(Refused full, Plan plan, Recovered recovered, int percent) {
+        TreeMap<TargetStates.Key, Users> leaving = new TreeMap<>();
         for (CapacityLimits.Limit limit : limits.exceeded(plan)) {
             double part = Math.min(1, limits.excess(limit, plan) + percent / 100.0);
             for (RegionId region : limit.regions()) {
                 Target from = situation.target(region, limit.cdn());
                 Predicate<Target> worse = other -> (limit.allows(plan) && onlyForOverload(other))
                         || errorsOutweighOverload(limits.excess(limit, plan), from, other);
-                Allocation.Users users = new Allocation.Users(
-                        region,
-                        Optional.of(from.cdn()),
-                        (int) Math.ceil(from.shareIn(plan) * part),
-                        returningLast(region, Overflow.insteadOf(from, full, recovered)));
-                leaving.merge(
-                        from.key(),
-                        users.onlyTo(situation, worse.negate()),
-                        (one, other) -> one.bp() > other.bp() ? one : other);
+                // A CDN that returns after a fault keeps to its steps while the others of its group have room.
+                Ranking to = Overflow.insteadOf(from, full, recovered).lastInGroup(Target::returnsAfterFault);
+                Users users = new Users(from, (int) Math.ceil(from.shareIn(plan) * part), to.only(worse.negate()));
+                leaving.merge(from.key(), users, (one, other) -> one.bp() > other.bp() ? one : other);
             }
         }
         return List.copyOf(leaving.values());
-    }
-
-    /** Within each group, a CDN that returns after a fault comes last. So it keeps to its steps while its equals have room. */
-    private List<List<CdnId>> returningLast(RegionId region, List<List<CdnId>> groups) {
-        return Allocation.withLastInEach(
-                groups, cdn -> situation.target(region, cdn).returnsAfterFault());
     }
 
     /** Whether a target takes users only of one that is above its limit, not of one that is in its reserve. */
@@ -97,7 +84,7 @@ record Overloads(Situation situation, CapacityLimits limits) {
                 || !to.rested()
                 || (!to.in() && !to.returns().open())
                 || (to.failsPartly() && !to.returns().withoutErrors())
-                || to.inAllRegions().anyMatch(there -> there.state() instanceof TargetState.Eased && !there.rested())
+                || to.inAllRegions().anyMatch(there -> there.reduced() && !there.rested())
                 || SignalGate.holds(to).isPresent();
     }
 

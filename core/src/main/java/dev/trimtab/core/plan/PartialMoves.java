@@ -6,7 +6,6 @@ import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.name.Shares;
 import java.time.Instant;
 import java.util.Comparator;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
@@ -31,7 +30,7 @@ record PartialMoves(Situation situation, RegionId region, Planner.Refused refuse
                             from + " gives up no users" + PlanReasons.until(end) + " (pause between partial moves)");
             return pause.isEmpty()
                     ? Optional.of(due)
-                    : Departure.of(from, due.users().bp(), List.of(), () -> pause);
+                    : Departure.of(from, due.users().bp(), Ranking.NONE, () -> pause);
         });
     }
 
@@ -56,13 +55,10 @@ record PartialMoves(Situation situation, RegionId region, Planner.Refused refuse
      * get errors do not wait after a move away from another CDN, or one for latency in another region.
      */
     private Optional<Instant> pauseEnds(Target from) {
-        return situation.allTargets().stream()
+        return Target.lastPauseEnds(situation.allTargets().stream()
+                .filter(Target::reduced)
                 .filter(other -> !from.failsPartly()
-                        || (other.cdn().equals(from.cdn()) && !other.returns().reducedForLatency()))
-                .flatMap(other -> other.state() instanceof TargetState.Eased last
-                        ? situation.pauseEnds(last.steppedAt()).stream()
-                        : Stream.empty())
-                .max(Instant::compareTo);
+                        || (other.cdn().equals(from.cdn()) && !other.returns().reducedForLatency())));
     }
 
     /**
@@ -98,7 +94,7 @@ record PartialMoves(Situation situation, RegionId region, Planner.Refused refuse
                 && slow.state() instanceof TargetState.Eased eased
                 && slow.heldBp() > eased.capBp()
                 && targets()
-                        .anyMatch(other -> other.state() instanceof TargetState.Eased
+                        .anyMatch(other -> other.reduced()
                                 && !other.ending()
                                 && !other.returns().slowEdge()
                                 && !other.returns().workedLately());
@@ -244,7 +240,7 @@ record PartialMoves(Situation situation, RegionId region, Planner.Refused refuse
                 || (to.state() instanceof TargetState.Out && to.returns().asksFirst())
                 || (failsAboveItsShare && TargetComparison.likelyGain(from.verdict(), to.verdict()));
         int carried = targets()
-                .filter(to -> from.state() instanceof TargetState.Eased && carries.test(to) && alternative(from, to))
+                .filter(to -> from.reduced() && carries.test(to) && alternative(from, to))
                 .mapToInt(this::carriedBp)
                 .sum();
         return Math.max(carried, from.configuredBp() - from.heldBp());
@@ -252,8 +248,7 @@ record PartialMoves(Situation situation, RegionId region, Planner.Refused refuse
 
     /** The share that a target has proven it can serve: without the last step of its return, until the pause after it ends. */
     private int carriedBp(Target to) {
-        boolean justStepped =
-                to.state() instanceof TargetState.Returning last && situation.justStepped(last.steppedAt());
+        boolean justStepped = to.returning() && to.pauseEnds().isPresent();
         return Math.max(0, to.heldBp() - (justStepped ? situation.failback().stepMaxBp() : 0));
     }
 

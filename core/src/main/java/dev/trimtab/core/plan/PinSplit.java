@@ -1,13 +1,11 @@
 package dev.trimtab.core.plan;
 
-import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.name.Shares;
 import dev.trimtab.core.plan.Planner.Proposal;
 import dev.trimtab.core.plan.Planner.Refused;
 import java.util.Optional;
 import java.util.function.BiConsumer;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -24,14 +22,8 @@ record PinSplit(Situation given, Situation situation) {
     }
 
     /** A healthy edge with most users of the split keeps them, and takes the others. */
-    Allocation.Users joiningOthers(Allocation.Users users) {
-        Predicate<CdnId> keeps = cdn -> {
-            Target to = given.target(users.region(), cdn);
-            return to.edge() && to.healthy() && 2 * to.heldBp() >= Shares.WHOLE;
-        };
-        return users.toward(Stream.of(keeps.negate(), keeps)
-                .flatMap(excluded -> Allocation.without(users.to(), excluded).stream())
-                .toList());
+    Users joiningOthers(Users users) {
+        return users.preferring(to -> to.edge() && to.healthy() && 2 * to.shareIn(given.published()) >= Shares.WHOLE);
     }
 
     /** If nothing else moves the users of the split, its largest target gets all of them as soon as that does them no harm. */
@@ -58,8 +50,8 @@ record PinSplit(Situation given, Situation situation) {
     }
 
     private Optional<String> worseThanOthers(Target to) {
-        return given.probed(to.region())
-                .filter(from -> from.heldBp() > 0 && !from.cdn().equals(to.cdn()))
+        return to.others()
+                .filter(from -> from.heldBp() > 0)
                 .flatMap(from -> TargetComparison.hasMoreErrors(to.verdict(), from.verdict())
                         ? Stream.of("it has more errors than " + from)
                         : SignalGate.holdsMove(from, to).stream())

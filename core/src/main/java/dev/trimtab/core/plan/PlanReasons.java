@@ -73,8 +73,8 @@ public final class PlanReasons {
     /** By region, the targets that keep their users although some of their requests fail. For regions without another reason. */
     public static SortedMap<RegionId, List<String>> toleratedErrors(Situation situation) {
         TreeMap<RegionId, List<String>> reasons = new TreeMap<>();
-        situation.regions().stream()
-                .flatMap(situation::probed)
+        situation
+                .probedInAllRegions()
                 .filter(target -> target.heldBp() > 0 && target.failsPartly())
                 .forEach(target -> reasons.computeIfAbsent(target.region(), added -> new ArrayList<>())
                         .add(target + " is degraded and keeps " + target.shareInWords(target.heldBp())

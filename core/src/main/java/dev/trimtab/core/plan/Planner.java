@@ -180,11 +180,7 @@ public final class Planner {
             }
             return new Failovers(situation, region, Refused.NOTHING)
                     .from(situation.target(region, from))
-                    .map(departure -> new Failover(
-                            departure.users().to().stream()
-                                    .flatMap(List::stream)
-                                    .toList(),
-                            departure.stays()))
+                    .map(departure -> new Failover(departure.users().to().cdns(), departure.stays()))
                     .orElse(new Failover(List.of(), Optional.empty()));
         }
     }
@@ -302,7 +298,7 @@ public final class Planner {
     // ---- users who leave a target
 
     private Optional<Proposal> leave(Why why, Refused refused) {
-        List<Allocation.Users> leaving = new ArrayList<>();
+        List<Users> leaving = new ArrayList<>();
         for (Departures.Departure departure : Departures.of(why, situation, refused)) {
             departure.stays().ifPresent(text -> note(departure.users().region(), text));
             leaving.add(split.isPresent() ? split.get().joiningOthers(departure.users()) : departure.users());
@@ -318,9 +314,9 @@ public final class Planner {
         boolean automatic = situation.name().automation() == Automation.AUTO
                 && !situation.frozen(Intervention.Freeze.Scope.EVERYTHING);
         Overflow.Recovered recovered = why == Why.FAILOVER ? Overflow.Recovered.ANY : Overflow.Recovered.RESTED;
-        Function<Target, List<List<CdnId>>> others =
-                full -> refused.refuses(full) ? List.of() : Overflow.insteadOf(full, refused, recovered);
-        List<Allocation.Users> left = overloaded(
+        Function<Target, Ranking> others =
+                full -> refused.refuses(full) ? Ranking.NONE : Overflow.insteadOf(full, refused, recovered);
+        List<Users> left = overloaded(
                 why,
                 allocation,
                 switch (why) {
@@ -350,12 +346,12 @@ public final class Planner {
                                 && !allocation.shares(region).equals(base.in(region)))
                 .forEach(region -> note(region, "users make room for those who leave a target in another region"));
         Set<RegionId> early = new HashSet<>();
-        for (Allocation.Users users : left) {
+        for (Users users : left) {
             RegionId region = users.region();
             if (users.to().isEmpty()) {
                 continue;
             }
-            Target from = users.source(situation);
+            Target from = users.source();
             int moved = base.in(region).movedTo(allocation.shares(region));
             Optional<String> wait = partWaits(why, from, moved, allocation);
             boolean waits = wait.isPresent();
@@ -377,18 +373,17 @@ public final class Planner {
         return Proposal.of(situation, why, base, plan, false).map(moves -> moves.withEarly(early));
     }
 
-    private boolean warmsUpInLongOutage(List<Allocation.Users> waiting) {
+    private boolean warmsUpInLongOutage(List<Users> waiting) {
         return waiting.stream()
-                .anyMatch(users -> users.source(situation).longDead()
+                .anyMatch(users -> users.source().longDead()
                         && situation.targets(users.region()).anyMatch(Target::warmsUp));
     }
 
     /** The limits for partial moves. They get no room that a failover waits for. */
-    private CapacityLimits forRelief(Plan base, List<Allocation.Users> leaving, Refused refused) {
+    private CapacityLimits forRelief(Plan base, List<Users> leaving, Refused refused) {
         CapacityLimits room = PartialMoves.withStepsInHoldDown(situation, limits)
                 .reserving(goals.stuck(base).limits(), base);
-        List<Allocation.Users> moving =
-                leaving.stream().filter(users -> !users.to().isEmpty()).toList();
+        List<Users> moving = leaving.stream().filter(Users::mayMove).toList();
         // A rule may keep users of an ending CDN from their final shares.
         return refused.equals(Refused.NOTHING) ? goals.cappedAtFinalShares(room, moving) : room;
     }
@@ -397,12 +392,12 @@ public final class Planner {
      * Only errors and the last day of a contract are reasons to fill a reserve: other users would have to free it. While another
      * edge is full, only many errors are.
      */
-    private CapacityLimits.Use use(Why why, List<Allocation.Users> leaving) {
+    private CapacityLimits.Use use(Why why, List<Users> leaving) {
         boolean minor = why == Why.RELIEF
                 && !situation.oneAnswer()
                 && leaving.stream()
-                        .filter(users -> !users.to().isEmpty())
-                        .map(users -> users.source(situation))
+                        .filter(Users::mayMove)
+                        .map(Users::source)
                         .allMatch(from -> !from.lastDayBegun() && (!from.failsPartly() || relievesFullEdge(from)));
         return minor ? CapacityLimits.Use.WITH_RESERVE : situation.use();
     }
@@ -410,21 +405,19 @@ public final class Planner {
     /** Whether another edge is full, and the errors here are not so many that all users should leave. */
     private boolean relievesFullEdge(Target from) {
         return from.edge()
-                && situation
-                        .probed(from.region())
+                && from.others()
                         .anyMatch(other -> other.edge()
-                                && !other.cdn().equals(from.cdn())
                                 && limits.full(other)
                                 && !TargetComparison.large(from.verdict(), other.verdict()));
     }
 
     /** For the other reasons, {@link PlanReasons} says why users leave. */
-    private void noteRelief(Why why, List<Allocation.Users> leaving, Plan plan) {
+    private void noteRelief(Why why, List<Users> leaving, Plan plan) {
         if (why != Why.RELIEF) {
             return;
         }
-        for (Allocation.Users users : leaving) {
-            Target from = users.source(situation);
+        for (Users users : leaving) {
+            Target from = users.source();
             int lost = from.heldBp() - from.shareIn(plan);
             if (lost >= Math.min(MOVE_MIN_BP, from.heldBp())) {
                 String reason =
@@ -435,19 +428,16 @@ public final class Planner {
     }
 
     /** Moves that a changing limit shortens go in whole parts. In regions with room for all who leave, all of them go. */
-    private Plan forApproval(
-            Plan base, Allocation allocation, List<Allocation.Users> leaving, List<Allocation.Users> left) {
+    private Plan forApproval(Plan base, Allocation allocation, List<Users> leaving, List<Users> left) {
         Plan plan = allocation.plan();
-        List<RegionId> limited = left.stream()
-                .filter(users -> !users.to().isEmpty())
-                .map(Allocation.Users::region)
-                .toList();
+        List<RegionId> limited =
+                left.stream().filter(Users::mayMove).map(Users::region).toList();
         if (limited.stream().noneMatch(allocation::roomMayGrow)) {
             return plan;
         }
         TreeMap<RegionId, Shares> shares = new TreeMap<>(base.shares());
         leaving.stream()
-                .map(Allocation.Users::region)
+                .map(Users::region)
                 .filter(region -> !limited.contains(region))
                 .forEach(region -> shares.put(region, plan.in(region)));
         Plan whole = new Plan(base.name(), shares, new TreeMap<>());
@@ -459,15 +449,15 @@ public final class Planner {
     }
 
     /** Where all users move or none, a working edge with too little capacity is better than a dead one. */
-    private List<Allocation.Users> overloaded(Why why, Allocation allocation, List<Allocation.Users> left) {
+    private List<Users> overloaded(Why why, Allocation allocation, List<Users> left) {
         if (!situation.oneAnswer()) {
             return left;
         }
-        List<Allocation.Users> stay = new ArrayList<>();
-        for (Allocation.Users users : left) {
-            Allocation.Users toEdges = users.onlyTo(situation, to -> to.edge() && !to.unhealthy());
+        List<Users> stay = new ArrayList<>();
+        for (Users users : left) {
+            Users toEdges = users.onlyTo(to -> to.edge() && !to.unhealthy());
             boolean mustLeave = why == Why.FAILOVER
-                    || (why == Why.OPERATOR && users.source(situation).unhealthy());
+                    || (why == Why.OPERATOR && users.source().unhealthy());
             if (toEdges.to().isEmpty() || !mustLeave) {
                 stay.add(users);
             } else {

@@ -149,8 +149,7 @@ record Rebalancing(Situation situation, CapacityLimits limits, Goals goals, BiCo
         if (situation.oneAnswer() || limits.allow(best) || same.moved(best) >= CHANGE_MIN_BP) {
             return Optional.empty();
         }
-        List<Allocation.Users> waiting =
-                overloads().overflow(refused.withFull(limits.exceeded(same)), same, Recovered.ALLOWED, 0);
+        List<Users> waiting = overloads().overflow(refused.withFull(limits.exceeded(same)), same, Recovered.ALLOWED, 0);
         return new CacheWarming(situation, limits.and(refused.shortening()), same, waiting)
                 .propose(Why.REBALANCE, notes);
     }
@@ -230,8 +229,7 @@ record Rebalancing(Situation situation, CapacityLimits limits, Goals goals, BiCo
     private boolean awaitsReturn(Target from) {
         return from.in()
                 && !from.standsIn()
-                && situation
-                        .probed(from.region())
+                && from.others()
                         .filter(away -> away.weight() > 0 && !away.ending() && !away.leaving())
                         .anyMatch(away -> away.returns().expected());
     }
@@ -239,7 +237,7 @@ record Rebalancing(Situation situation, CapacityLimits limits, Goals goals, BiCo
     /** Whether an edge keeps its users, because others wait for room at the origin, and its cache is better than another one. */
     private boolean savesOriginLoad(Target from) {
         return !limits.ofOrigins().isEmpty()
-                && situation.probed(from.region()).anyMatch(other -> !other.leaving() && from.cachesBetterThan(other))
+                && from.others().anyMatch(other -> !other.leaving() && from.cachesBetterThan(other))
                 && othersWaitForOrigin();
     }
 

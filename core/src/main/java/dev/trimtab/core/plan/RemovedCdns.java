@@ -14,7 +14,6 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /**
  * The users of CDNs that are no longer targets of a name. The address of such a CDN is unknown, so no agent probes it and no new plan can
@@ -31,8 +30,8 @@ record RemovedCdns(Situation situation, CapacityLimits limits, BiConsumer<Region
         if (removed.delay(Why.REBALANCE, removed.emptied(Refused.NOTHING)) || removed.awaitVerdict()) {
             return new Planner.Failover(List.of(), Optional.of(waits.getFirst()));
         }
-        List<List<CdnId>> to = removed.destinations(region, Refused.NOTHING);
-        return new Planner.Failover(to.stream().flatMap(List::stream).toList(), Optional.empty());
+        return new Planner.Failover(
+                removed.destinations(region, Refused.NOTHING).cdns(), Optional.empty());
     }
 
     boolean haveUsers() {
@@ -56,11 +55,11 @@ record RemovedCdns(Situation situation, CapacityLimits limits, BiConsumer<Region
         Allocation withinRules = new Allocation(situation, limits.and(rules), current);
         withinRules.moveWithRoom(
                 usersIn(current, refused).stream()
-                        .map(users -> users.onlyTo(situation, to -> !to.sorryPage() && !to.mayStillFail()))
+                        .map(users -> users.onlyTo(to -> !to.sorryPage() && !to.mayStillFail()))
                         .toList(),
                 full -> Overflow.insteadOf(full, refused, Recovered.ALLOWED));
         Allocation allocation = new Allocation(situation, limits, withinRules.plan());
-        List<Allocation.Users> left = allocation.move(usersIn(withinRules.plan(), refused));
+        List<Users> left = allocation.move(usersIn(withinRules.plan(), refused));
 
         // Cold caches load an origin for some time. That is better than a CDN without capacity.
         Allocation direct = allocation.with(CapacityLimits.Use.DIRECT);
@@ -68,37 +67,31 @@ record RemovedCdns(Situation situation, CapacityLimits limits, BiConsumer<Region
         return direct.plan();
     }
 
-    private List<Allocation.Users> usersIn(Plan plan, Refused refused) {
-        List<Allocation.Users> all = new ArrayList<>();
+    private List<Users> usersIn(Plan plan, Refused refused) {
+        List<Users> all = new ArrayList<>();
         plan.shares()
                 .forEach((region, shares) -> situation
                         .removed(shares)
-                        .forEach(cdn -> all.add(new Allocation.Users(
-                                region, Optional.of(cdn), shares.of(cdn), destinations(region, refused)))));
+                        .forEach(cdn -> all.add(new Users(
+                                situation.target(region, cdn), shares.of(cdn), destinations(region, refused)))));
         return all;
     }
 
     /** Even with a cold cache, an edge loads a full origin less than direct users do. */
-    private Allocation.Users workingEdgesFirst(Allocation.Users users) {
-        Predicate<CdnId> workingEdge = cdn -> {
-            Target to = situation.target(users.region(), cdn);
-            return to.edge() && to.usable();
-        };
-        return users.toward(Allocation.withLast(users.to(), workingEdge.negate()));
+    private Users workingEdgesFirst(Users users) {
+        return users.preferring(to -> to.edge() && to.usable());
     }
 
     // ---- where they go
 
     /** They cannot stay. So a target or region that is refused still comes before targets that fail. */
-    private List<List<CdnId>> destinations(RegionId region, Refused refused) {
-        List<List<CdnId>> allowed = ranked(region, refused);
-        List<List<CdnId>> to = allowed.isEmpty() ? ranked(region, Refused.NOTHING) : allowed;
+    private Ranking destinations(RegionId region, Refused refused) {
+        Ranking allowed = ranked(region, refused);
+        Ranking to = allowed.isEmpty() ? ranked(region, Refused.NOTHING) : allowed;
         // Users who fit nowhere go to CDNs last seen failing: an overload would also hit the other regions.
-        List<List<CdnId>> overflow = new Destinations(situation, region, Refused.NOTHING).ranked(Target::mayStillFail);
-        List<List<CdnId>> all = to.isEmpty()
-                ? List.of(whenAllFail(region))
-                : Stream.concat(to.stream(), overflow.stream()).toList();
-        List<List<CdnId>> writable = Allocation.without(all, cdn -> newAndFailing(situation.target(region, cdn)));
+        Ranking overflow = new Destinations(situation, region, Refused.NOTHING).ranked(Target::mayStillFail);
+        Ranking all = to.isEmpty() ? whenAllFail(region) : to.then(overflow);
+        Ranking writable = all.only(target -> !newAndFailing(target));
         return writable.isEmpty() ? all : writable;
     }
 
@@ -114,42 +107,32 @@ record RemovedCdns(Situation situation, CapacityLimits limits, BiConsumer<Region
      * The targets known to work, first CDNs after their hold-down, and a sorry page if no edge does. Empty when all of them fail or
      * are drained.
      */
-    private List<List<CdnId>> ranked(RegionId region, Refused refused) {
+    private Ranking ranked(RegionId region, Refused refused) {
         Destinations order = new Destinations(situation, region, refused);
         Predicate<Target> works = to -> !to.sorryPage() && to.usable();
         Predicate<Target> first = to -> to.rested() && (to.edge() || to.weight() > 0);
-        List<List<CdnId>> to = new ArrayList<>(order.ranked(works.and(first)));
-        to.addAll(order.ranked(works.and(first.negate())));
+        Ranking to = order.ranked(works.and(first)).then(order.ranked(works.and(first.negate())));
         if (to.isEmpty()) {
-            to.addAll(order.ranked(other -> !other.sorryPage() && !other.unhealthy() && !other.mayStillFail()));
+            to = order.ranked(other -> !other.sorryPage() && !other.unhealthy() && !other.mayStillFail());
         }
         // Otherwise all of them would go to an origin, whatever it can carry.
-        if (!to.isEmpty()
-                && to.stream()
-                        .flatMap(List::stream)
-                        .noneMatch(cdn -> situation.target(region, cdn).edge())) {
-            to.addAll(order.ranked(Target::sorryPage));
-        }
-        return to;
+        return to.isEmpty() || to.all().anyMatch(Target::edge) ? to : to.then(order.ranked(Target::sorryPage));
     }
 
     /**
      * The sorry pages if the newest probes of all other targets failed, too. An origin with a veto or a closed gate gets users only
      * if the name has nothing else.
      */
-    private List<CdnId> whenAllFail(RegionId region) {
+    private Ranking whenAllFail(RegionId region) {
         boolean dead = situation
                 .probedVerdicts(region)
                 .allMatch(verdict -> verdict.state().fails()
                         && verdict.evidence().last().probes() > 0
                         && verdict.evidence().last().nearlyAllFailed());
-        List<CdnId> pages = cdns(region, page -> dead && page.sorryPage());
-        List<CdnId> open = cdns(region, to -> !to.sorryPage() && to.barred().isEmpty());
-        return !pages.isEmpty() ? pages : open.isEmpty() ? cdns(region, to -> !to.sorryPage()) : open;
-    }
-
-    private List<CdnId> cdns(RegionId region, Predicate<Target> which) {
-        return situation.targets(region).filter(which).map(Target::cdn).toList();
+        Ranking pages = Ranking.oneGroup(situation.targets(region)).only(page -> dead && page.sorryPage());
+        Ranking probed = Ranking.oneGroup(situation.probed(region));
+        Ranking open = probed.only(to -> to.barred().isEmpty());
+        return !pages.isEmpty() ? pages : open.isEmpty() ? probed : open;
     }
 
     // ---- when they go
@@ -247,8 +230,8 @@ record RemovedCdns(Situation situation, CapacityLimits limits, BiConsumer<Region
     }
 
     private boolean mayFitLater(Plan without) {
-        boolean trouble = situation.regions().stream()
-                .flatMap(situation::probed)
+        boolean trouble = situation
+                .probedInAllRegions()
                 .anyMatch(target -> !target.healthy() || !target.rested() || target.drained());
         boolean gatesMayOpen = situation.gates().values().stream()
                 .noneMatch(gate -> gate instanceof OriginGate.Closed closed

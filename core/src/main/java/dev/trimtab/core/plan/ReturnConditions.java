@@ -112,16 +112,14 @@ final class ReturnConditions {
      * steps. With the defaults these are 12 writes an hour, which is what returns may use; partial moves count, too.
      */
     private Optional<Instant> stepPauseEnds() {
-        Stream<Instant> steps = situation.allTargets().stream()
-                .filter(this::pausesAfter)
-                .flatMap(other -> other.returns().nextStepAt().stream());
-        return Stream.concat(situation.usersMoveUntil().stream(), steps).max(Instant::compareTo);
+        Optional<Instant> step =
+                Target.lastPauseEnds(situation.allTargets().stream().filter(this::pausesAfter));
+        return Stream.concat(situation.usersMoveUntil().stream(), step.stream()).max(Instant::compareTo);
     }
 
     /** A partial move contains no step for other regions. They wait only if they could take the room that its next steps need. */
     private boolean pausesAfter(Target other) {
         return other.state() instanceof TargetState.Returning last
-                && situation.justStepped(last.steppedAt())
                 && (other.region().equals(target.region())
                         || !partialMoveAt(other.region(), last.steppedAt())
                         || situation.limits().sharedBy(target, other));
@@ -217,7 +215,7 @@ final class ReturnConditions {
      * between steps at most, after a partial move for one hold-down: its users are well where they are.
      */
     private Optional<Instant> othersBeginAt() {
-        Duration most = target.state() instanceof TargetState.Eased ? failback.holdDown() : failback.stepEvery();
+        Duration most = target.reduced() ? failback.holdDown() : failback.stepEvery();
         Instant latest = target.state().returnsAt().map(over -> over.plus(most)).orElse(Instant.MIN);
         return situation.regions().stream()
                 .filter(other -> !other.equals(target.region()) && !situation.pinned(other))
@@ -228,13 +226,8 @@ final class ReturnConditions {
 
     /** The next step away from a partly failing CDN. A return between these steps would move the same users again. */
     private Optional<Instant> reliefPauseEnds() {
-        return situation
-                .probed(target.region())
-                .filter(other -> other.is(Verdict.State.DEGRADED))
-                .flatMap(other -> other.state() instanceof TargetState.Eased last
-                        ? situation.pauseEnds(last.steppedAt()).stream()
-                        : Stream.empty())
-                .max(Instant::compareTo);
+        return Target.lastPauseEnds(
+                situation.probed(target.region()).filter(other -> other.reduced() && other.is(Verdict.State.DEGRADED)));
     }
 
     /** Whether the window for returns is open, and no freeze holds them. */
@@ -440,7 +433,7 @@ final class ReturnConditions {
 
     /** Whether part of its users have left an edge, and it is only slow. */
     boolean reducedForLatency() {
-        return target.state() instanceof TargetState.Eased && slowEdge();
+        return target.reduced() && slowEdge();
     }
 
     /** Whether an edge has errors, but fewer than this, and may take those of a full one. With one answer, all would get them. */
@@ -484,13 +477,11 @@ final class ReturnConditions {
     private boolean slowButNeeded() {
         return target.edge()
                 && target.verdict().slowOnly()
-                && situation
-                        .probed(target.region())
+                && target.others()
                         .anyMatch(origin -> !origin.edge()
                                 && origin.standsIn()
                                 && !TargetComparison.gains(target.verdict(), origin.verdict()))
-                && situation
-                        .probed(target.region())
+                && target.others()
                         .noneMatch(other ->
                                 (other.availableEdge() && !situation.limits().full(other)) || fasterAlternative(other));
     }

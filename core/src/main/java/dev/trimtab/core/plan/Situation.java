@@ -350,6 +350,10 @@ public record Situation(
         return targets(region).filter(target -> !target.sorryPage());
     }
 
+    Stream<Target> probedInAllRegions() {
+        return regions.stream().flatMap(this::probed);
+    }
+
     /** The targets in all regions, in any order. Without streams, because every name needs them in every step. */
     List<Target> allTargets() {
         List<Target> all = new ArrayList<>(regions.size() * name.targets().size());
@@ -497,12 +501,7 @@ public record Situation(
         return !now.isBefore(time);
     }
 
-    /** Whether the pause after a step lasts. */
-    boolean justStepped(Instant at) {
-        return !reached(at.plus(failback().stepEvery()));
-    }
-
-    /** The end of that pause; empty when it has passed. */
+    /** The end of the pause after a step; empty when it has passed. */
     Optional<Instant> pauseEnds(Instant steppedAt) {
         return Optional.of(steppedAt.plus(failback().stepEvery())).filter(now::isBefore);
     }
@@ -514,11 +513,8 @@ public record Situation(
 
     /** Where a return is under way, a later change of another kind does not end that pause. */
     Optional<Instant> returnPauseEnds(RegionId region) {
-        Stream<Instant> steps = targets(region)
-                .flatMap(to -> to.state() instanceof TargetState.Returning last
-                        ? pauseEnds(last.steppedAt()).stream()
-                        : Stream.empty());
-        return Stream.concat(returnPauseEnds().stream(), steps).max(Instant::compareTo);
+        Optional<Instant> step = Target.lastPauseEnds(targets(region).filter(Target::returning));
+        return Stream.concat(returnPauseEnds().stream(), step.stream()).max(Instant::compareTo);
     }
 
     /** Whether any remembered state matches, in any region. */

@@ -73,9 +73,8 @@ public record Slowness(
 
     /** Whether other edges work, and none of them is much faster. */
     private static boolean keepsUpWithOthers(Target target) {
-        List<Evidence> others = target.situation()
-                .probed(target.region())
-                .filter(other -> other.edge() && other.usable() && !other.cdn().equals(target.cdn()))
+        List<Evidence> others = target.others()
+                .filter(other -> other.edge() && other.usable())
                 .map(other -> other.verdict().evidence())
                 .toList();
         return !others.isEmpty()

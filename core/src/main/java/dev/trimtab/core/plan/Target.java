@@ -16,6 +16,7 @@ import dev.trimtab.core.spec.CdnSpec;
 import dev.trimtab.core.spec.ProbeKind;
 import dev.trimtab.core.spec.ProbeSpec;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -40,6 +41,11 @@ record Target(Situation situation, RegionId region, CdnId cdn) {
     /** The same CDN in each region. */
     Stream<Target> inAllRegions() {
         return situation.regions().stream().map(other -> situation.target(other, cdn));
+    }
+
+    /** The other targets in its region, without sorry pages. */
+    Stream<Target> others() {
+        return situation.probed(region).filter(other -> !other.cdn.equals(cdn));
     }
 
     CdnSpec spec() {
@@ -215,9 +221,13 @@ record Target(Situation situation, RegionId region, CdnId cdn) {
         return (is(Verdict.State.DEGRADED) && !returns().withoutErrors()) || downIn().isPresent();
     }
 
-    /** Whether it is HEALTHY, and neither one network nor a signal shows errors. */
+    /** The same, or a signal says so. */
+    boolean anySignOfErrors() {
+        return showsErrors() || SignalGate.errors(this).isPresent();
+    }
+
     boolean faultless() {
-        return healthy() && !showsErrors() && SignalGate.errors(this).isEmpty();
+        return healthy() && !anySignOfErrors();
     }
 
     /** Whether it is faultless, and all its signals allow more users. */
@@ -276,6 +286,24 @@ record Target(Situation situation, RegionId region, CdnId cdn) {
 
     boolean returning() {
         return state() instanceof TargetState.Returning;
+    }
+
+    /** Whether part of its users have left, and do not return yet. */
+    boolean reduced() {
+        return state() instanceof TargetState.Eased;
+    }
+
+    /** The end of the pause after its last partial move, or after the last step of its return; empty when that has passed. */
+    Optional<Instant> pauseEnds() {
+        return switch (state()) {
+            case TargetState.Eased last -> situation.pauseEnds(last.steppedAt());
+            case TargetState.Returning last -> situation.pauseEnds(last.steppedAt());
+            default -> Optional.empty();
+        };
+    }
+
+    static Optional<Instant> lastPauseEnds(Stream<Target> targets) {
+        return targets.flatMap(target -> target.pauseEnds().stream()).max(Instant::compareTo);
     }
 
     boolean returnsAfterFault() {

@@ -139,8 +139,7 @@ public final class TargetMemory {
     private boolean wouldLoseUsers(Target target) {
         return target.is(Verdict.State.DEGRADED)
                 && situation.reached(target.verdict().since().plus(ReturnConditions.WORSE_AFTER))
-                && situation
-                        .probed(target.region())
+                && target.others()
                         .anyMatch(other -> other.edge()
                                 && other.usable()
                                 && TargetComparison.gains(target.verdict(), other.verdict()));
@@ -249,9 +248,7 @@ public final class TargetMemory {
     private boolean keptSmallByDemand(Target target) {
         CapacityLimits limits = situation.limits();
         boolean entitled = !situation.oneAnswer()
-                || situation
-                        .probed(target.region())
-                        .anyMatch(other -> other.heldBp() > 0 && Target.PREFERRED.compare(target, other) > 0);
+                || target.others().anyMatch(other -> other.heldBp() > 0 && Target.PREFERRED.compare(target, other) > 0);
         return entitled
                 && target.heldBp() < target.configuredBp()
                 && limits.of(target).stream().anyMatch(limits::drifts);
