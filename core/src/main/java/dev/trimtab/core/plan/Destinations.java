@@ -98,7 +98,7 @@ record Destinations(Situation situation, RegionId region, Planner.Refused refuse
         }
         boolean inDoubt = other.is(Verdict.State.DEGRADED)
                 || (!other.in()
-                        && (edge.healthy() || edge.returns().withoutErrors())
+                        && (edge.healthy() || edge.withoutErrors())
                         && !TargetComparison.hasErrors(edge.verdict()));
         return inDoubt && edge.edge() && edge.usable() && !edge.drained() && !edge.ending();
     }
@@ -149,7 +149,7 @@ record Destinations(Situation situation, RegionId region, Planner.Refused refuse
         }
         boolean workedWhenLastSeen = edge.is(Verdict.State.UNKNOWN)
                 && (edge.returning() || !edge.remembered().afterFault());
-        return workedWhenLastSeen || edge.returns().withoutErrors() || OriginErrors.explain(edge)
+        return workedWhenLastSeen || edge.withoutErrors() || OriginErrors.explain(edge)
                 ? Rank.WITHOUT_ERRORS
                 : Rank.DOUBTFUL;
     }

@@ -168,7 +168,7 @@ record Failovers(Situation situation, RegionId region, Planner.Refused refused) 
         Optional<Target> awaited =
                 order.stream().skip(ready.size()).findFirst().flatMap(to -> awaitedEdge(failing, order, to));
         Predicate<Target> takes = unproven.negate().and(ready::contains);
-        // With one answer, all users go to an edge even if it is too small, see Planner.overloaded.
+        // With one answer, all users go to an edge even if it is too small, see DepartureSteps.overloaded.
         boolean toEdge = situation.oneAnswer() && ready.stream().anyMatch(takes.and(Target::edge));
         // Not earlier, or users would follow a flapping CDN back and forth.
         boolean lasting = (from.longDead() && failsNearlyAlways(failing))

@@ -36,9 +36,9 @@ record Overflow(Situation situation, RegionId region, Planner.Refused refused) {
         double tolerated = toleratedFailureRatio(recovered);
         boolean overload = recovered == Recovered.ALLOWED || recovered == Recovered.IF_APPROVED;
         Predicate<Target> works = to -> to.healthy()
-                || (to.in() && to.returns().withoutErrors())
-                || to.returns().takesOverflowBelow(tolerated)
-                || (to.returns().slowEdge()
+                || (to.in() && to.withoutErrors())
+                || takesOverflowBelow(to, tolerated)
+                || (to.slowEdge()
                         && (recovered == Recovered.ANY
                                 || (!TargetComparison.hasErrors(to.verdict())
                                         && SignalGate.errors(to).isEmpty())));
@@ -46,7 +46,7 @@ record Overflow(Situation situation, RegionId region, Planner.Refused refused) {
                 && (to.returns().open()
                         || (recovered == Recovered.ALLOWED && to.returns().mayGainEarly()))
                 && (to.rested()
-                        || to.returns().reducedForLatency()
+                        || to.reducedForLatency()
                         || (recovered != Recovered.RESTED && to.returns().worksAgain()));
         Predicate<Target> allowed = recovered == Recovered.ANY ? this::betterThanFailing : mayComeBack.or(Target::in);
         return new Destinations(situation, region, refused)
@@ -63,6 +63,21 @@ record Overflow(Situation situation, RegionId region, Planner.Refused refused) {
                         to -> to.healthy()
                                 && (to.in() || to.returning())
                                 && SignalGate.errors(to).isEmpty());
+    }
+
+    /** Whether an edge has errors, but fewer than this, and may take users of a full one. With one answer, all would get them. */
+    private boolean takesOverflowBelow(Target target, double failureRatio) {
+        // With errors, it never completes a hold-down or a return.
+        boolean outageOver = !(target.state() instanceof TargetState.Out)
+                || situation.reached(target.verdict().sameUseSince().plus(ReturnConditions.WORSE_AFTER));
+        return target.edge()
+                && !target.ending()
+                && !target.drained()
+                && outageOver
+                && !situation.oneAnswer()
+                && target.failsPartly()
+                && TargetComparison.failsLessThan(failureRatio, target.verdict())
+                && SignalGate.errorRatio(target) < failureRatio;
     }
 
     /** Whether two edges fail only because their origin does. Users are then no worse off at the other one, whatever the verdicts are. */

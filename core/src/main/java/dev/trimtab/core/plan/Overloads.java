@@ -83,7 +83,7 @@ record Overloads(Situation situation, CapacityLimits limits) {
                 || !to.usable()
                 || !to.rested()
                 || (!to.in() && !to.returns().open())
-                || (to.failsPartly() && !to.returns().withoutErrors())
+                || (to.failsPartly() && !to.withoutErrors())
                 || to.inAllRegions().anyMatch(there -> there.reduced() && !there.rested())
                 || SignalGate.holds(to).isPresent();
     }

@@ -57,8 +57,8 @@ record PartialMoves(Situation situation, RegionId region, Planner.Refused refuse
     private Optional<Instant> pauseEnds(Target from) {
         return Target.lastPauseEnds(situation.allTargets().stream()
                 .filter(Target::reduced)
-                .filter(other -> !from.failsPartly()
-                        || (other.cdn().equals(from.cdn()) && !other.returns().reducedForLatency())));
+                .filter(other ->
+                        !from.failsPartly() || (other.cdn().equals(from.cdn()) && !other.reducedForLatency())));
     }
 
     /**
@@ -66,7 +66,7 @@ record PartialMoves(Situation situation, RegionId region, Planner.Refused refuse
      * return, the recovered CDN would get two steps at once.
      */
     private Optional<String> latencyWaits(Target from) {
-        if (!from.returns().slowEdge()) {
+        if (!from.slowEdge()) {
             return Optional.empty();
         }
         if (situation.originStandsIn(region)) {
@@ -90,13 +90,13 @@ record PartialMoves(Situation situation, RegionId region, Planner.Refused refuse
 
     /** Whether a slow edge has taken users back while another one is reduced for errors. They must not go back and forth. */
     private boolean preferredToErrors(Target slow) {
-        return slow.returns().slowEdge()
+        return slow.slowEdge()
                 && slow.state() instanceof TargetState.Eased eased
                 && slow.heldBp() > eased.capBp()
                 && targets()
                         .anyMatch(other -> other.reduced()
                                 && !other.ending()
-                                && !other.returns().slowEdge()
+                                && !other.slowEdge()
                                 && !other.returns().workedLately());
     }
 

@@ -3,6 +3,7 @@ package dev.trimtab.core.plan;
 import dev.trimtab.core.health.Verdict;
 import dev.trimtab.core.intervention.Intervention;
 import dev.trimtab.core.name.RegionId;
+import dev.trimtab.core.name.RegionSummary;
 import dev.trimtab.core.name.Shares;
 import dev.trimtab.core.spec.FailureClass;
 import java.time.Instant;
@@ -10,13 +11,16 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Says for each region why its shares are what they are, and what they wait for. */
 public final class PlanReasons {
     public static final String CONFIGURED = "configured weights";
+    public static final String AS_PLANNED = "shares are as planned";
 
     /** Follows a reason about a pin where a provider holds one answer. */
     public static final String ONE_ANSWER = "; a provider without weights gives all users to the pin's largest share";
@@ -71,7 +75,7 @@ public final class PlanReasons {
     }
 
     /** By region, the targets that keep their users although some of their requests fail. For regions without another reason. */
-    public static SortedMap<RegionId, List<String>> toleratedErrors(Situation situation) {
+    private static SortedMap<RegionId, List<String>> toleratedErrors(Situation situation) {
         TreeMap<RegionId, List<String>> reasons = new TreeMap<>();
         situation
                 .probedInAllRegions()
@@ -142,5 +146,59 @@ public final class PlanReasons {
                 && target.heldBp() >= target.configuredBp()
                 && (target.weight() == 0 || !target.situation().anyStandsIn(target.region()));
         return full || target.unhealthy() ? Optional.empty() : target.returns().missing();
+    }
+
+    // ---- one sentence for all regions
+
+    /** For example "default: edge-a 50 %, edge-b 50 % → edge-b 100 % (edge-a is unhealthy …)". */
+    public static String whyChanged(Situation situation, Plan wanted) {
+        TreeMap<RegionId, String> sentences = new TreeMap<>();
+        wanted.shares().forEach((region, shares) -> {
+            Optional<Shares> before = situation.current().map(plan -> plan.in(region));
+            if (!before.equals(Optional.of(shares))) {
+                sentences.put(
+                        region,
+                        before.map(old -> old + " → ").orElse("") + shares + " ("
+                                + String.join("; ", wanted.reasons().getOrDefault(region, List.of())) + ")");
+            }
+        });
+        Stream<String> removed = situation.removedRegions().stream()
+                .map(region -> region + ": " + situation.current().orElseThrow().in(region) + " → " + wanted.in(region)
+                        + " (no longer steered separately)");
+        return Stream.concat(Stream.of(summary(situation, sentences)).filter(text -> !text.isEmpty()), removed)
+                .collect(Collectors.joining(" | "));
+    }
+
+    /** Why the published plan stays; and why users stay on a failing target, if there are any. */
+    public static String whyKept(Situation situation, Plan current) {
+        SortedMap<RegionId, String> reasons = joined(current.reasons());
+        Set<RegionId> failing = situation.allTargets().stream()
+                .filter(target -> target.verdict().state().fails() && target.shareIn(current) > 0)
+                .map(Target::region)
+                .collect(Collectors.toSet());
+        if (!failing.isEmpty()) {
+            reasons.keySet().retainAll(failing);
+            return "users stay on a failing target: " + summary(situation, reasons);
+        }
+        reasons.values().removeIf(reason -> reason.startsWith(CONFIGURED));
+        joined(toleratedErrors(situation)).forEach((region, text) -> reasons.putIfAbsent(region, text));
+        return reasons.isEmpty() ? AS_PLANNED : summary(situation, reasons);
+    }
+
+    public static String whyUnpublished(Situation situation, SortedMap<RegionId, List<String>> notes) {
+        return summary(situation, joined(notes));
+    }
+
+    private static String summary(Situation situation, SortedMap<RegionId, String> sentences) {
+        return RegionSummary.of(sentences, situation.regions().size()).stream()
+                .map(summary -> summary.where("") + ": " + summary.what())
+                .collect(Collectors.joining(" | "));
+    }
+
+    private static SortedMap<RegionId, String> joined(SortedMap<RegionId, List<String>> texts) {
+        TreeMap<RegionId, String> joined = new TreeMap<>();
+        texts.forEach(
+                (region, all) -> joined.put(region, all.stream().distinct().collect(Collectors.joining("; "))));
+        return joined;
     }
 }

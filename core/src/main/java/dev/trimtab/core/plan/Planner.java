@@ -1,13 +1,9 @@
 package dev.trimtab.core.plan;
 
-import dev.trimtab.core.intervention.Intervention;
 import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.name.Shares;
-import dev.trimtab.core.spec.Automation;
 import dev.trimtab.core.spec.SafetyRuleSpec;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -17,7 +13,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
@@ -26,14 +21,6 @@ import java.util.stream.Collectors;
  * another. The same situation always gives the same proposal.
  */
 public final class Planner {
-    /** A part of this size waits only for {@link #LARGE_AFTER}. */
-    private static final int LARGE_BP = 2_000;
-
-    /** Pause between large parts of a move. Without it, a cache that warms up quickly would cause a write every few seconds. */
-    private static final Duration LARGE_AFTER = Duration.ofSeconds(10);
-
-    /** Smaller moves wait. */
-    private static final int MOVE_MIN_BP = 100;
 
     private static final Set<Why> CAN_WAIT = Set.of(Why.RELIEF, Why.REBALANCE, Why.RETURN);
 
@@ -119,7 +106,7 @@ public final class Planner {
                     : Optional.of(new Proposal(why, Optional.of(base), plan, begins, Set.of()));
         }
 
-        private Proposal withEarly(Set<RegionId> regions) {
+        Proposal withEarly(Set<RegionId> regions) {
             return new Proposal(why, base, plan, begins, regions);
         }
 
@@ -303,197 +290,10 @@ public final class Planner {
             departure.stays().ifPresent(text -> note(departure.users().region(), text));
             leaving.add(split.isPresent() ? split.get().joiningOthers(departure.users()) : departure.users());
         }
-        if (leaving.isEmpty()) {
-            return Optional.empty();
-        }
-        Plan base = goals.base(refused);
-        CapacityLimits room =
-                (why == Why.RELIEF ? forRelief(base, leaving, refused) : limits).and(refused.shortening());
-        Allocation allocation = new Allocation(situation, room, base).with(use(why, leaving));
-        // A drain moves users of other regions only where automation may.
-        boolean automatic = situation.name().automation() == Automation.AUTO
-                && !situation.frozen(Intervention.Freeze.Scope.EVERYTHING);
-        Overflow.Recovered recovered = why == Why.FAILOVER ? Overflow.Recovered.ANY : Overflow.Recovered.RESTED;
-        Function<Target, Ranking> others =
-                full -> refused.refuses(full) ? Ranking.NONE : Overflow.insteadOf(full, refused, recovered);
-        List<Users> left = overloaded(
-                why,
-                allocation,
-                switch (why) {
-                    case FAILOVER -> allocation.failOver(allocation.warmestFirst(leaving), others);
-                    case OPERATOR ->
-                        automatic ? allocation.moveWithRoom(leaving, others) : allocation.moveAlone(leaving, others);
-                    default -> allocation.move(leaving);
-                });
-        boolean asks = situation.name().automation() == Automation.RECOMMEND;
-        boolean limited = !situation.oneAnswer() && !left.isEmpty();
-        boolean stuck = limited && base.moved(allocation.plan()) < (asks ? Goals.MORE_BP : MOVE_MIN_BP);
-        if (stuck) {
-            Optional<Proposal> warming = new CacheWarming(situation, room, base, left).propose(why, this::note);
-            if (warming.isPresent()) {
-                noteRelief(why, leaving, warming.get().plan());
-                return warming;
-            }
-        }
-        if (why == Why.FAILOVER && limited && (stuck || warmsUpInLongOutage(left))) {
-            left = allocation.moveWithHeadroom(left);
-        }
-        Plan plan = asks ? forApproval(base, allocation, leaving, left) : allocation.plan();
-        noteRelief(why, leaving, plan);
-        situation.regions().stream()
-                .filter(region ->
-                        leaving.stream().noneMatch(users -> users.region().equals(region))
-                                && !allocation.shares(region).equals(base.in(region)))
-                .forEach(region -> note(region, "users make room for those who leave a target in another region"));
-        Set<RegionId> early = new HashSet<>();
-        for (Users users : left) {
-            RegionId region = users.region();
-            if (users.to().isEmpty()) {
-                continue;
-            }
-            Target from = users.source();
-            int moved = base.in(region).movedTo(allocation.shares(region));
-            Optional<String> wait = partWaits(why, from, moved, allocation);
-            boolean waits = wait.isPresent();
-            note(
-                    region,
-                    from + " keeps " + from.shareInWords(from.shareIn(waits ? base : plan))
-                            + (why == Why.RELIEF
-                                    ? ": no other target may take more ("
-                                    : ": no other target has capacity for it (")
-                            + allocation.fullIn(region) + ")"
-                            + wait.filter(any -> moved >= MOVE_MIN_BP)
-                                    .map(text -> ", and the next part waits" + text)
-                                    .orElse(""));
-            NewOutage.roomAwaited(from).ifPresent(text -> note(region, text));
-            if (waits) {
-                early.add(region);
-            }
-        }
-        return Proposal.of(situation, why, base, plan, false).map(moves -> moves.withEarly(early));
+        return leaving.isEmpty()
+                ? Optional.empty()
+                : new DepartureSteps(why, situation, limits, goals, this::note).propose(leaving, refused);
     }
-
-    private boolean warmsUpInLongOutage(List<Users> waiting) {
-        return waiting.stream()
-                .anyMatch(users -> users.source().longDead()
-                        && situation.targets(users.region()).anyMatch(Target::warmsUp));
-    }
-
-    /** The limits for partial moves. They get no room that a failover waits for. */
-    private CapacityLimits forRelief(Plan base, List<Users> leaving, Refused refused) {
-        CapacityLimits room = PartialMoves.withStepsInHoldDown(situation, limits)
-                .reserving(goals.stuck(base).limits(), base);
-        List<Users> moving = leaving.stream().filter(Users::mayMove).toList();
-        // A rule may keep users of an ending CDN from their final shares.
-        return refused.equals(Refused.NOTHING) ? goals.cappedAtFinalShares(room, moving) : room;
-    }
-
-    /**
-     * Only errors and the last day of a contract are reasons to fill a reserve: other users would have to free it. While another
-     * edge is full, only many errors are.
-     */
-    private CapacityLimits.Use use(Why why, List<Users> leaving) {
-        boolean minor = why == Why.RELIEF
-                && !situation.oneAnswer()
-                && leaving.stream()
-                        .filter(Users::mayMove)
-                        .map(Users::source)
-                        .allMatch(from -> !from.lastDayBegun() && (!from.failsPartly() || relievesFullEdge(from)));
-        return minor ? CapacityLimits.Use.WITH_RESERVE : situation.use();
-    }
-
-    /** Whether another edge is full, and the errors here are not so many that all users should leave. */
-    private boolean relievesFullEdge(Target from) {
-        return from.edge()
-                && from.others()
-                        .anyMatch(other -> other.edge()
-                                && limits.full(other)
-                                && !TargetComparison.large(from.verdict(), other.verdict()));
-    }
-
-    /** For the other reasons, {@link PlanReasons} says why users leave. */
-    private void noteRelief(Why why, List<Users> leaving, Plan plan) {
-        if (why != Why.RELIEF) {
-            return;
-        }
-        for (Users users : leaving) {
-            Target from = users.source();
-            int lost = from.heldBp() - from.shareIn(plan);
-            if (lost >= Math.min(MOVE_MIN_BP, from.heldBp())) {
-                String reason =
-                        from.ending() ? from.endOfContract() : from.verdict().reason();
-                note(from.region(), from + " gives up " + Shares.percent(lost) + ": " + reason);
-            }
-        }
-    }
-
-    /** Moves that a changing limit shortens go in whole parts. In regions with room for all who leave, all of them go. */
-    private Plan forApproval(Plan base, Allocation allocation, List<Users> leaving, List<Users> left) {
-        Plan plan = allocation.plan();
-        List<RegionId> limited =
-                left.stream().filter(Users::mayMove).map(Users::region).toList();
-        if (limited.stream().noneMatch(allocation::roomMayGrow)) {
-            return plan;
-        }
-        TreeMap<RegionId, Shares> shares = new TreeMap<>(base.shares());
-        leaving.stream()
-                .map(Users::region)
-                .filter(region -> !limited.contains(region))
-                .forEach(region -> shares.put(region, plan.in(region)));
-        Plan whole = new Plan(base.name(), shares, new TreeMap<>());
-        // They may need the room that the other moves free.
-        boolean fits = limits.fit(CapacityLimits.basisPoints(base), CapacityLimits.basisPoints(whole), situation.use())
-                        .part()
-                == 1;
-        return (fits ? whole : base).inWholeParts(plan, Goals.MORE_BP);
-    }
-
-    /** Where all users move or none, a working edge with too little capacity is better than a dead one. */
-    private List<Users> overloaded(Why why, Allocation allocation, List<Users> left) {
-        if (!situation.oneAnswer()) {
-            return left;
-        }
-        List<Users> stay = new ArrayList<>();
-        for (Users users : left) {
-            Users toEdges = users.onlyTo(to -> to.edge() && !to.unhealthy());
-            boolean mustLeave = why == Why.FAILOVER
-                    || (why == Why.OPERATOR && users.source().unhealthy());
-            if (toEdges.to().isEmpty() || !mustLeave) {
-                stay.add(users);
-            } else {
-                allocation.force(List.of(toEdges), new TreeMap<>());
-            }
-        }
-        return stay;
-    }
-
-    /** What a part of a move waits for, so that a move that a limit shortens needs few writes. Empty when it goes now. */
-    private Optional<String> partWaits(Why why, Target from, int movedBp, Allocation allocation) {
-        // Otherwise users of a slow CDN would go back and forth with every small change of demand.
-        boolean forLatency = why == Why.RELIEF && from.returns().reducedForLatency();
-        int leastBp = forLatency ? situation.failback().stepMaxBp() : MOVE_MIN_BP;
-        if (movedBp < leastBp) {
-            return Optional.of(" for room for " + Shares.percent(leastBp));
-        }
-        // A write before this fault was no part of its failover.
-        boolean newFault = from.unhealthy()
-                && situation
-                        .changed()
-                        .filter(last -> last.at().isBefore(from.verdict().since()))
-                        .isPresent();
-        boolean continues = from.sorryPage()
-                || (from.state() instanceof TargetState.Out && !newFault)
-                || from.state() instanceof TargetState.Drained;
-        // A small part of a drain also waits after a step of a return, because each step may free a little room.
-        Optional<Instant> pauseEnds = (why == Why.OPERATOR && movedBp < Goals.MORE_BP)
-                ? situation.changeIsNewUntil()
-                : situation.nextPartAt(movedBp < LARGE_BP ? Situation.MORE_AFTER : LARGE_AFTER, why);
-        return pauseEnds
-                .filter(any -> continues && !forLatency && allocation.roomMayGrow(from.region()))
-                .map(PlanReasons::until);
-    }
-
-    // ---- operators
 
     private Optional<Proposal> operators(Refused refused) {
         Optional<Proposal> drained = leave(Why.OPERATOR, refused);

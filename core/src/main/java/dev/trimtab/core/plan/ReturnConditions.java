@@ -2,7 +2,6 @@ package dev.trimtab.core.plan;
 
 import static dev.trimtab.core.plan.PlanReasons.until;
 
-import dev.trimtab.core.health.Evidence;
 import dev.trimtab.core.health.HealthState;
 import dev.trimtab.core.health.Verdict;
 import dev.trimtab.core.health.Vote;
@@ -32,8 +31,6 @@ import java.util.stream.Stream;
  * only if no other target can take them, or if every target that serves them now has become worse.
  */
 final class ReturnConditions {
-    /** Probability of treating a healthy target as not healthy. */
-    private static final double CLEAN_ALPHA = 0.05;
 
     /** Probability of delaying the next step of a return although the target is healthy. */
     private static final double STEP_ALPHA = 0.01;
@@ -328,14 +325,8 @@ final class ReturnConditions {
 
     /** Whether this moment counts for its hold-down. */
     boolean clean() {
-        return (healthyEnough() && !fails(CLEAN_ALPHA))
+        return (healthyEnough() && !target.failsMoreThanNormal(Target.CLEAN_ALPHA))
                 || (situation.originStandsIn(target.region()) && OriginErrors.mayExplain(target));
-    }
-
-    /** Whether more requests fail than normal (5 × baseline, at least 1 %), with this probability of an error. */
-    private boolean fails(double alpha) {
-        Evidence evidence = target.verdict().evidence();
-        return evidence.freshTrimmed().exceeds(evidence.cleanLimit(), alpha);
     }
 
     /** Whether part of the requests fails at every other target that serves users, and fewer would fail at this one. */
@@ -366,7 +357,7 @@ final class ReturnConditions {
                 .slowness()
                 .filter(slow -> slow.beforeGapIn(verdict))
                 .isPresent();
-        boolean longUsable = (onlySlow() || !justReduced)
+        boolean longUsable = (target.onlySlow() || !justReduced)
                 && situation.reached(
                         workedBeforeGap
                                 ? probedEnoughAfter(verdict.sameUseSince())
@@ -375,7 +366,7 @@ final class ReturnConditions {
                 || ((longUsable || workedLately()) && TargetComparison.likelyGain(from.verdict(), verdict))
                 || (longUsable
                         && !justReduced
-                        && slowEdge()
+                        && target.slowEdge()
                         && from.verdict().slowOnly()
                         && TargetComparison.gains(from.verdict(), verdict));
     }
@@ -410,7 +401,7 @@ final class ReturnConditions {
         boolean longClean = clean.filter(since -> situation.reached(since.plus(WORSE_AFTER)))
                 .isPresent();
         boolean longUsable = situation.reached(target.verdict().sameUseSince().plus(WORSE_AFTER));
-        return longClean || (longUsable && ((clean.isEmpty() && onlySlow()) || fewErrorsAfterOutage()));
+        return longClean || (longUsable && ((clean.isEmpty() && target.onlySlow()) || fewErrorsAfterOutage()));
     }
 
     private boolean fewErrorsAfterOutage() {
@@ -418,47 +409,9 @@ final class ReturnConditions {
                 && TargetComparison.failsLessThan(TargetComparison.FEW, target.verdict());
     }
 
-    /** Whether the CDN is slow, but no more requests fail than normal. */
-    private boolean onlySlow() {
-        return target.verdict().slowOnly() && !fails(CLEAN_ALPHA);
-    }
-
-    /** The same, or the CDN is DEGRADED only for past errors or for requests that fail at every target. */
-    boolean withoutErrors() {
-        Verdict verdict = target.verdict();
-        return onlySlow()
-                || (target.usable()
-                        && ((verdict.cause().isEmpty() && !fails(CLEAN_ALPHA)) || TargetComparison.faultOver(verdict)));
-    }
-
-    /** Whether part of its users have left an edge, and it is only slow. */
-    boolean reducedForLatency() {
-        return target.reduced() && slowEdge();
-    }
-
-    /** Whether an edge has errors, but fewer than this, and may take those of a full one. With one answer, all would get them. */
-    boolean takesOverflowBelow(double failureRatio) {
-        // With errors, it never completes a hold-down or a return.
-        boolean outageOver = !(target.state() instanceof TargetState.Out)
-                || situation.reached(target.verdict().sameUseSince().plus(WORSE_AFTER));
-        return target.edge()
-                && !target.ending()
-                && !target.drained()
-                && outageOver
-                && !situation.oneAnswer()
-                && target.failsPartly()
-                && TargetComparison.failsLessThan(failureRatio, target.verdict())
-                && SignalGate.errorRatio(target) < failureRatio;
-    }
-
-    /** Whether it is an edge that is slow, has no errors, and whose contract continues. */
-    boolean slowEdge() {
-        return target.edge() && !target.ending() && onlySlow();
-    }
-
     /** Whether health and latency of the CDN allow more users. */
     private boolean works() {
-        return ((healthyEnough() && !fails(STEP_ALPHA)) || relievesFailingOrigin()) && !slow();
+        return ((healthyEnough() && !target.failsMoreThanNormal(STEP_ALPHA)) || relievesFailingOrigin()) && !slow();
     }
 
     /** Whether the configured window for returns is open. Without a window it always is. */
@@ -488,9 +441,7 @@ final class ReturnConditions {
 
     /** Whether another slow edge can take those users, and they would leave this one for it. */
     private boolean fasterAlternative(Target other) {
-        return other.returns().slowEdge()
-                && TargetComparison.gains(target.verdict(), other.verdict())
-                && other.canEmptyOrigins();
+        return other.slowEdge() && TargetComparison.gains(target.verdict(), other.verdict()) && other.canEmptyOrigins();
     }
 
     /** What the users who left the CDN wait for, and until when; empty when none wait. */

@@ -462,6 +462,17 @@ public record Situation(
         return remembered.with(remembered.state().out().orElse(rested));
     }
 
+    /** The regions in which an intervention for this name applies. */
+    public List<RegionId> regionsOf(Intervention one) {
+        return regions.stream()
+                .filter(region -> switch (one) {
+                    case Intervention.Drain drain -> drain.covers(name.name(), region, drain.cdn());
+                    case Intervention.Pin pin -> pin.covers(name.name(), region);
+                    case Intervention.Freeze freeze -> true;
+                })
+                .toList();
+    }
+
     Optional<Intervention.Pin> pin(RegionId region) {
         return interventions.pinOf(name.name(), region);
     }

@@ -31,6 +31,9 @@ record Target(Situation situation, RegionId region, CdnId cdn) {
     static final Comparator<Target> PREFERRED =
             Comparator.comparingInt(Target::weight).thenComparing(Target::cdn, Comparator.reverseOrder());
 
+    /** Probability of treating a healthy target as not healthy. */
+    static final double CLEAN_ALPHA = 0.05;
+
     private static final Duration LONG_OUTAGE = Duration.ofMinutes(5);
     private static final Duration STEADY_AFTER = Duration.ofMinutes(1);
 
@@ -150,6 +153,33 @@ record Target(Situation situation, RegionId region, CdnId cdn) {
         return is(Verdict.State.DEGRADED) && !verdict().slowOnly();
     }
 
+    /** Whether more requests fail than normal (5 × baseline, at least 1 %), with this probability of an error. */
+    boolean failsMoreThanNormal(double alpha) {
+        Evidence evidence = verdict().evidence();
+        return evidence.freshTrimmed().exceeds(evidence.cleanLimit(), alpha);
+    }
+
+    boolean onlySlow() {
+        return verdict().slowOnly() && !failsMoreThanNormal(CLEAN_ALPHA);
+    }
+
+    /** Whether it is only slow, or DEGRADED only for past errors or for requests that fail at every target. */
+    boolean withoutErrors() {
+        return onlySlow()
+                || (usable()
+                        && ((verdict().cause().isEmpty() && !failsMoreThanNormal(CLEAN_ALPHA))
+                                || TargetComparison.faultOver(verdict())));
+    }
+
+    /** Whether it is an edge that is only slow, and whose contract continues. */
+    boolean slowEdge() {
+        return edge() && !ending() && onlySlow();
+    }
+
+    boolean reducedForLatency() {
+        return reduced() && slowEdge();
+    }
+
     /** Whether it is a healthy edge that neither an operator nor the configuration keeps users from. */
     boolean availableEdge() {
         return edge() && healthy() && !drained() && barred().isEmpty() && !ending();
@@ -218,7 +248,7 @@ record Target(Situation situation, RegionId region, CdnId cdn) {
 
     /** Whether its verdict or one network says that part of the requests fail. */
     boolean showsErrors() {
-        return (is(Verdict.State.DEGRADED) && !returns().withoutErrors()) || downIn().isPresent();
+        return (is(Verdict.State.DEGRADED) && !withoutErrors()) || downIn().isPresent();
     }
 
     /** The same, or a signal says so. */

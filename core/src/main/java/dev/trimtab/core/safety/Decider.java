@@ -1,24 +1,18 @@
 package dev.trimtab.core.safety;
 
-import dev.trimtab.core.health.Verdict;
 import dev.trimtab.core.intervention.Intervention;
 import dev.trimtab.core.intervention.Intervention.Freeze.Scope;
 import dev.trimtab.core.intervention.Interventions;
-import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.RegionId;
-import dev.trimtab.core.name.RegionSummary;
-import dev.trimtab.core.name.Shares;
 import dev.trimtab.core.plan.Move;
 import dev.trimtab.core.plan.NextMove;
 import dev.trimtab.core.plan.Plan;
 import dev.trimtab.core.plan.PlanReasons;
 import dev.trimtab.core.plan.Planner;
 import dev.trimtab.core.plan.Situation;
-import dev.trimtab.core.plan.TargetComparison;
 import dev.trimtab.core.plan.Why;
 import dev.trimtab.core.safety.Decision.Disposition;
 import dev.trimtab.core.spec.Automation;
-import dev.trimtab.core.spec.Fact;
 import dev.trimtab.core.spec.FailbackSpec;
 import dev.trimtab.core.spec.NameSpec;
 import dev.trimtab.core.spec.SafetyRuleSpec;
@@ -26,16 +20,12 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Decides what happens to one name. For one {@link Why} after the other, the planner proposes moves, and the safety rules,
@@ -43,8 +33,6 @@ import java.util.stream.Stream;
  * others: those for another reason, in another region, or to another target.
  */
 public final class Decider {
-    /** The reason when nothing changes. */
-    private static final String AS_PLANNED = "shares are as planned";
 
     private final Input input;
     private final Situation situation;
@@ -53,11 +41,13 @@ public final class Decider {
     private final List<Plan> tried = new ArrayList<>();
 
     /** The drains and pins that safety rules hold, the newest first. */
-    private final SequencedMap<Intervention, Decision> heldInterventions = new LinkedHashMap<>();
+    private final SequencedMap<Intervention, Decision> heldInterventions;
 
-    private Decider(Input input) {
-        this.input = input;
-        this.situation = input.situation();
+    private Decider(Input given) {
+        HeldCommands.Result commands = HeldCommands.of(given);
+        this.heldInterventions = commands.held();
+        this.situation = given.situation().with(commands.inForce());
+        this.input = new Input(situation, given.changes, given.context, given.approved, given.fence);
         this.planner = new Planner(situation);
     }
 
@@ -88,7 +78,7 @@ public final class Decider {
             return new Input(other.longUnchanged(), changes, alone, approved, Optional.of(fence.orElse(0L)));
         }
 
-        private List<RuleResult> examine(Planner.Proposal moves) {
+        List<RuleResult> examine(Planner.Proposal moves) {
             return SafetyReview.examine(
                     review(moves.base(), moves.plan(), moves.why().move()));
         }
@@ -125,9 +115,9 @@ public final class Decider {
     public static Outcome decide(Input input) {
         Situation situation = input.situation();
         if (situation.settled()) {
-            return kept(input, PlanReasons.configured(situation.current().orElseThrow()), AS_PLANNED);
+            return kept(input, PlanReasons.configured(situation.current().orElseThrow()), PlanReasons.AS_PLANNED);
         }
-        return withoutHeldInterventions(input).decide();
+        return new Decider(input).decide();
     }
 
     /**
@@ -145,7 +135,7 @@ public final class Decider {
             Optional<RuleResult> hold = LastEdge.againstNew(drain, situation);
             if (hold.isPresent()) {
                 Optional<Plan> same = situation.current().map(any -> situation.withoutRemovedRegions());
-                return decided(
+                return Decision.of(
                         situation,
                         same,
                         Move.OPERATOR,
@@ -156,7 +146,7 @@ public final class Decider {
         }
         return own.isEmpty() || situation.current().isEmpty()
                 ? decide(input).decision()
-                : withoutHeldInterventions(input).decideCommand(own);
+                : new Decider(input).decideCommand(own);
     }
 
     /** @param own one drain or pin, or the pins of a release with the configured weights */
@@ -186,8 +176,9 @@ public final class Decider {
     /** Whether a rule stops part of a drain or pin in any region. An operator whose drain is accepted may switch the CDN off. */
     private boolean fallsShort(Intervention one, Planner.Proposal asked, Optional<Planner.Proposal> allowed) {
         Plan next = allowed.map(Planner.Proposal::plan).or(asked::base).orElseThrow();
-        return asked.regions().stream()
-                .filter(region -> covers(one, region) && !asked.early().contains(region))
+        return situation.regionsOf(one).stream()
+                .filter(region ->
+                        asked.regions().contains(region) && !asked.early().contains(region))
                 .anyMatch(region -> one instanceof Intervention.Drain drain
                         ? next.in(region).of(drain.cdn())
                                         > asked.plan().in(region).of(drain.cdn())
@@ -198,26 +189,11 @@ public final class Decider {
 
     private boolean asksForOtherShares(Intervention one) {
         Plan published = situation.published();
-        return situation.regions().stream()
-                .filter(region -> covers(one, region))
-                .anyMatch(region -> switch (one) {
-                    case Intervention.Drain drain -> published.in(region).of(drain.cdn()) > 0;
-                    case Intervention.Pin pin -> !pin.shares().equals(published.in(region));
-                    case Intervention.Freeze freeze -> false;
-                });
-    }
-
-    private static Decider withoutHeldInterventions(Input input) {
-        Situation situation = input.situation();
-        Decider all = new Decider(input);
-        if (situation.current().isEmpty()
-                || !situation.interventions().changeSharesOf(situation.name().name())) {
-            return all;
-        }
-        Decider rest = new Decider(
-                new Input(situation.with(all.inForce()), input.changes, input.context, input.approved, input.fence));
-        rest.heldInterventions.putAll(all.heldInterventions);
-        return rest;
+        return situation.regionsOf(one).stream().anyMatch(region -> switch (one) {
+            case Intervention.Drain drain -> published.in(region).of(drain.cdn()) > 0;
+            case Intervention.Pin pin -> !pin.shares().equals(published.in(region));
+            case Intervention.Freeze freeze -> false;
+        });
     }
 
     /**
@@ -243,7 +219,7 @@ public final class Decider {
      */
     public static Outcome withOtherNames(Input input, Outcome alone) {
         List<RuleResult> results = input.examine(alone.moves().orElseThrow());
-        return hold(results).isPresent() == alone.decision().holds()
+        return RuleResult.firstHold(results).isPresent() == alone.decision().holds()
                 ? new Outcome(alone.decision().with(results), alone.moves(), alone.situation(), alone.tried())
                 : decide(input);
     }
@@ -292,7 +268,7 @@ public final class Decider {
             Planner.Proposal moves = proposed.get();
             tried.add(moves.plan());
             List<RuleResult> results = input.examine(moves);
-            Optional<RuleResult> hold = hold(results);
+            Optional<RuleResult> hold = RuleResult.firstHold(results);
             if (hold.isEmpty() && !moves.early().isEmpty()) {
                 for (RegionId region : moves.early()) {
                     refused = refused.with(region);
@@ -322,7 +298,7 @@ public final class Decider {
                                             || other.regions().stream()
                                                     .anyMatch(region -> diverts(moves, other, region)))
                                     .isPresent());
-            Planner.Refused next = helps ? shorter : refusing(moves, refused);
+            Planner.Refused next = helps ? shorter : new HeldMoves(input, moves).refusing(refused);
             if (next.equals(refused)) {
                 return held;
             }
@@ -339,11 +315,8 @@ public final class Decider {
         for (Intervention held : heldInterventions.keySet()) {
             if (held instanceof Intervention.Pin pin
                     && !situation.removed(pin.shares()).isEmpty()) {
-                for (RegionId region : situation.regions()) {
-                    if (covers(pin, region)
-                            && situation
-                                    .removed(situation.published().in(region))
-                                    .isEmpty()) {
+                for (RegionId region : situation.regionsOf(pin)) {
+                    if (situation.removed(situation.published().in(region)).isEmpty()) {
                         refused = refused.with(region);
                     }
                 }
@@ -355,179 +328,14 @@ public final class Decider {
     /** The decision about the planner's last proposal. */
     private Outcome judged(Planner.Proposal moves, List<RuleResult> results, String remark) {
         Plan wanted = PlanReasons.explained(situation, moves.plan(), planner.notes());
-        Decision decision = decided(
+        Decision decision = Decision.of(
                 situation,
                 Optional.of(wanted),
                 moves.why().move(),
                 allowed(moves, wanted),
-                because(wanted) + remark,
+                PlanReasons.whyChanged(situation, wanted) + remark,
                 results);
         return new Outcome(decision, Optional.of(moves), situation);
-    }
-
-    /**
-     * The interventions without those that a safety rule holds, in the regions where it does: a refused drain or pin must not keep
-     * users on a failing CDN.
-     */
-    private Interventions inForce() {
-        List<Intervention> inForce = new ArrayList<>();
-        for (Intervention one : situation.interventions().active().reversed()) {
-            if (!one.changesShares() || !one.concerns(situation.name().name())) {
-                inForce.addFirst(one);
-                continue;
-            }
-            Interventions older = new Interventions(inForce);
-            List<Intervention> accepted = new ArrayList<>();
-            List<RegionId> regions = situation.regions().stream()
-                    .filter(region -> covers(one, region))
-                    .toList();
-            for (RegionId region : regions) {
-                Optional<Decision> hold = held(one, region, older);
-                if (hold.isEmpty()) {
-                    accepted.add(one.in(situation.name().name(), region));
-                } else if (!heldInterventions.containsKey(one) && !replaced(one, region)) {
-                    heldInterventions.putFirst(one, hold.get());
-                }
-            }
-            inForce.addAll(0, accepted.size() < regions.size() ? accepted : List.of(one));
-        }
-        return new Interventions(inForce);
-    }
-
-    private boolean covers(Intervention one, RegionId region) {
-        return switch (one) {
-            case Intervention.Drain drain -> drain.covers(situation.name().name(), region, drain.cdn());
-            case Intervention.Pin pin -> pin.covers(situation.name().name(), region);
-            case Intervention.Freeze freeze -> true;
-        };
-    }
-
-    private Optional<Decision> held(Intervention one, RegionId region, Interventions older) {
-        Plan current = situation.published();
-        if (one instanceof Intervention.Drain drain && current.in(region).of(drain.cdn()) > 0) {
-            return LastEdge.against(drain, situation.with(older), region)
-                    .flatMap(hold -> refused(situation.withoutRemovedRegions(), List.of(hold)));
-        }
-        if (one instanceof Intervention.Pin pin && !pin.shares().equals(current.in(region))) {
-            Shares present = current.in(region);
-            return heldPin(pin, region, present, pin.shares()).or(() -> heldAsOneAnswer(pin, region, present));
-        }
-        return Optional.empty();
-    }
-
-    /** A provider with one answer gives all its users to the largest share of a pin. The rules must allow that, too. */
-    private Optional<Decision> heldAsOneAnswer(Intervention.Pin pin, RegionId region, Shares present) {
-        if (!situation.oneAnswer()) {
-            return Optional.empty();
-        }
-        return present.singleAnswers().stream()
-                .filter(from -> !pin.shares().singleAnswers().contains(from))
-                .flatMap(from -> heldPin(pin, region, from, pin.shares().singleAnswer(from)).stream())
-                .findFirst();
-    }
-
-    private Optional<Decision> heldPin(Intervention.Pin pin, RegionId region, Shares from, Shares to) {
-        // Users of removed CDNs in other regions go with the same write.
-        Plan before = planner.base().with(region, from);
-        Plan asked = before.with(region, to);
-        SafetyReview.Input review = input.review(Optional.of(before), asked, Move.OPERATOR);
-        List<RuleResult> results = toNewFault(pin, region).map(List::of).orElseGet(() -> SafetyReview.examine(review));
-        return refused(
-                asked,
-                situation.oneAnswer()
-                        ? results.stream().map(Decider::withOneAnswerNote).toList()
-                        : results);
-    }
-
-    /** The rule may have judged other shares than those of the operator's command. */
-    private static RuleResult withOneAnswerNote(RuleResult result) {
-        return result.holds()
-                ? new RuleResult(
-                        result.rule(), result.outcome(), result.reason() + PlanReasons.ONE_ANSWER, result.lifts())
-                : result;
-    }
-
-    /** The decision about an operator's plan, if a rule holds it. */
-    private Optional<Decision> refused(Plan asked, List<RuleResult> results) {
-        return hold(results)
-                .map(hold -> decided(
-                        situation,
-                        Optional.of(PlanReasons.explained(situation, asked, notes)),
-                        Move.OPERATOR,
-                        Disposition.HOLD,
-                        hold.reason(),
-                        results));
-    }
-
-    /** A pin that is not published yet gives no more users to a target that has failed since. No override changes this. */
-    private Optional<RuleResult> toNewFault(Intervention.Pin pin, RegionId region) {
-        Shares published = situation.current().orElseThrow().in(region);
-        return situation.verdicts(region).values().stream()
-                .filter(verdict -> pin.shares().of(verdict.target().cdn())
-                        > published.of(verdict.target().cdn()))
-                .flatMap(verdict -> newFault(verdict, pin).stream().map(fault -> {
-                    CdnId cdn = verdict.target().cdn();
-                    return TargetRules.LIVE_EDGE.holds(
-                            cdn + " would get " + Shares.percent(pin.shares().of(cdn)) + " of region " + region
-                                    + ", but " + fault,
-                            "the recovery of " + cdn + ", or a new pin");
-                }))
-                .findFirst();
-    }
-
-    /** What the operator could not know when setting the pin. */
-    private Optional<String> newFault(Verdict verdict, Intervention.Pin pin) {
-        if (situation.targetStates().mayStillFail(verdict)
-                && verdict.since().isAfter(pin.claim().since())) {
-            return Optional.of("has failed and has no verdict now");
-        }
-        if (situation.targetStates().failedBefore(verdict, pin)) {
-            return Optional.empty();
-        }
-        return verdict.state().fails()
-                ? Optional.of("has failed after the pin was set")
-                : Optional.of("has many errors now").filter(any -> TargetComparison.hasManyErrors(verdict));
-    }
-
-    /** Whether a newer pin replaces this one. It is checked all the same, because it applies while the newer one is held. */
-    private boolean replaced(Intervention one, RegionId region) {
-        return one instanceof Intervention.Pin
-                && !situation
-                        .interventions()
-                        .pinOf(situation.name().name(), region)
-                        .equals(Optional.of(one));
-    }
-
-    /** A decision with this disposition, unless one of the results holds it. */
-    private static Decision decided(
-            Situation situation,
-            Optional<Plan> wanted,
-            Move move,
-            Disposition disposition,
-            String because,
-            List<RuleResult> results) {
-        Optional<RuleResult> hold = hold(results);
-        return new Decision(
-                situation.current(),
-                wanted,
-                move,
-                hold,
-                hold.isPresent() ? Disposition.HOLD : disposition,
-                because,
-                situation.now(),
-                situation.verdicts(),
-                results);
-    }
-
-    private boolean holds(Planner.Proposal part) {
-        return hold(allowingRemovedCdns(input.examine(part))).isPresent();
-    }
-
-    /** For shares that are not going to be written: the published ones, or a part of a proposal. A removed CDN may still have users there. */
-    private static List<RuleResult> allowingRemovedCdns(List<RuleResult> results) {
-        return results.stream()
-                .filter(result -> !(result.holds() && result.rule().equals(TargetRules.KNOWN_TARGETS.name())))
-                .toList();
     }
 
     /** Whether another target takes users whom a rule keeps out. Otherwise the rule holds the whole drain. */
@@ -551,82 +359,10 @@ public final class Decider {
                 .toList();
     }
 
-    /** What to leave out when a rule holds the moves. If it holds no region alone, one of them waits for the next write. */
-    private Planner.Refused refusing(Planner.Proposal moves, Planner.Refused refused) {
-        Planner.Refused next = refused;
-        for (RegionId region : moves.regions()) {
-            if (holds(moves.in(region))) {
-                next = refusing(moves, region, next);
-            }
-        }
-        return next.equals(refused) ? refused.with(moves.regions().getLast()) : next;
-    }
-
-    /** Within a region: some of the targets that users leave, or else those that they go to, or else everything. */
-    private Planner.Refused refusing(Planner.Proposal moves, RegionId region, Planner.Refused refused) {
-        List<CdnId> sources = moves.losing(region);
-        List<CdnId> held = heldAmong(sources, moves, region);
-        Planner.Refused next = held.equals(sources) ? refused : refused.with(region, held);
-        if (next.equals(refused) && !heldForAnyDestination(moves.in(region))) {
-            next = refused.with(region, heldAmong(moves.gaining(region), moves, region));
-        }
-        return next.equals(refused) ? refused.with(region) : next;
-    }
-
-    /**
-     * Whether no other destination is worth planning. The two built-in rules ignore it, and may hold thousands of names at once.
-     * A limit on the size of a move would only be evaded by smaller ones.
-     */
-    private boolean heldForAnyDestination(Planner.Proposal moves) {
-        Set<String> rules =
-                new HashSet<>(List.of(ChangeRules.NAMES_AT_ONCE.name(), ChangeRules.TEST_WRITES_FAIL.name()));
-        situation.spec().safetyRules().stream()
-                .filter(rule -> rule.fact() == Fact.SHARE_MOVED)
-                .forEach(rule -> rules.add(rule.id()));
-        return input.examine(moves).stream().anyMatch(result -> result.holds() && rules.contains(result.rule()));
-    }
-
-    /** The targets whose own moves are held; the last one if the moves are held only together. */
-    private List<CdnId> heldAmong(List<CdnId> targets, Planner.Proposal moves, RegionId region) {
-        List<CdnId> held = targets.stream()
-                .filter(cdn -> targets.size() == 1 || holds(moves.in(region, cdn)))
-                .toList();
-        return held.isEmpty() ? List.of(targets.getLast()) : held;
-    }
-
-    private static Optional<RuleResult> hold(List<RuleResult> results) {
-        return results.stream().filter(RuleResult::holds).findFirst();
-    }
-
-    /** For example "default: edge-a 50 %, edge-b 50 % → edge-b 100 % (edge-a is unhealthy …)". */
-    private String because(Plan wanted) {
-        TreeMap<RegionId, String> sentences = new TreeMap<>();
-        wanted.shares().forEach((region, shares) -> {
-            Optional<Shares> before = situation.current().map(plan -> plan.in(region));
-            if (!before.equals(Optional.of(shares))) {
-                sentences.put(
-                        region,
-                        before.map(old -> old + " → ").orElse("") + shares + " ("
-                                + String.join("; ", wanted.reasons().getOrDefault(region, List.of())) + ")");
-            }
-        });
-        Stream<String> removed = situation.removedRegions().stream()
-                .map(region -> region + ": " + situation.current().orElseThrow().in(region) + " → " + wanted.in(region)
-                        + " (no longer steered separately)");
-        return Stream.concat(Stream.of(summary(sentences)).filter(text -> !text.isEmpty()), removed)
-                .collect(Collectors.joining(" | "));
-    }
-
-    private String summary(SortedMap<RegionId, String> sentences) {
-        return RegionSummary.of(sentences, situation.regions().size()).stream()
-                .map(summary -> summary.where("") + ": " + summary.what())
-                .collect(Collectors.joining(" | "));
-    }
-
     /** Nothing asks for a move, or nothing can be published yet. */
     private Outcome unchanged() {
         if (situation.current().isEmpty()) {
-            String because = summary(joined(notes));
+            String because = PlanReasons.whyUnpublished(situation, notes);
             Decision waits = new Decision(
                     Optional.empty(),
                     Move.FIRST,
@@ -638,44 +374,19 @@ public final class Decider {
         }
         Plan current = PlanReasons.explained(situation, situation.withoutRemovedRegions(), notes);
         if (TargetRules.allTargetsFail(situation.spec(), situation.name(), situation.verdicts())) {
-            List<RuleResult> results = allowingRemovedCdns(
+            List<RuleResult> results = TargetRules.allowingRemovedCdns(
                     SafetyReview.examine(input.review(situation.current(), current, Move.REBALANCE)));
             String because =
                     situation.interventions().changeSharesOf(situation.name().name())
-                            ? whyKept(current)
+                            ? PlanReasons.whyKept(situation, current)
                             : "shares stay as they are";
             Decision held =
-                    decided(situation, Optional.of(current), Move.REBALANCE, Disposition.KEEP, because, results);
+                    Decision.of(situation, Optional.of(current), Move.REBALANCE, Disposition.KEEP, because, results);
             if (held.holds()) {
                 return new Outcome(held, Optional.empty(), situation);
             }
         }
-        return kept(input, current, whyKept(current));
-    }
-
-    /** Why the published plan stays; and why users stay on a failing target, if there are any. */
-    private String whyKept(Plan current) {
-        SortedMap<RegionId, String> reasons = joined(current.reasons());
-        Set<RegionId> failing = situation.regions().stream()
-                .flatMap(region -> situation.verdicts(region).values().stream())
-                .filter(verdict -> verdict.state().fails()
-                        && current.in(verdict.region()).of(verdict.target().cdn()) > 0)
-                .map(Verdict::region)
-                .collect(Collectors.toSet());
-        if (!failing.isEmpty()) {
-            reasons.keySet().retainAll(failing);
-            return "users stay on a failing target: " + summary(reasons);
-        }
-        reasons.values().removeIf(reason -> reason.startsWith(PlanReasons.CONFIGURED));
-        joined(PlanReasons.toleratedErrors(situation)).forEach((region, text) -> reasons.putIfAbsent(region, text));
-        return reasons.isEmpty() ? AS_PLANNED : summary(reasons);
-    }
-
-    private static SortedMap<RegionId, String> joined(SortedMap<RegionId, List<String>> texts) {
-        TreeMap<RegionId, String> joined = new TreeMap<>();
-        texts.forEach(
-                (region, all) -> joined.put(region, all.stream().distinct().collect(Collectors.joining("; "))));
-        return joined;
+        return kept(input, current, PlanReasons.whyKept(situation, current));
     }
 
     private static Outcome kept(Input input, Plan current, String because) {
@@ -689,7 +400,7 @@ public final class Decider {
                 ? "; no change could be written: test writes to " + review.unwritableProviders() + " fail"
                 : "";
         Decision keeps =
-                decided(situation, Optional.of(current), move, Disposition.KEEP, because + unwritable, List.of());
+                Decision.of(situation, Optional.of(current), move, Disposition.KEEP, because + unwritable, List.of());
         return new Outcome(keeps, Optional.empty(), situation);
     }
 

@@ -9,6 +9,7 @@ import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.name.Shares;
 import dev.trimtab.core.plan.Move;
 import dev.trimtab.core.plan.Plan;
+import dev.trimtab.core.plan.Situation;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -55,6 +56,27 @@ public record Decision(
             String because,
             Instant at) {
         this(Optional.empty(), wanted, move, heldBy, disposition, because, at, new TreeMap<>(), List.of());
+    }
+
+    /** A decision with this disposition, unless one of the results holds it. */
+    static Decision of(
+            Situation situation,
+            Optional<Plan> wanted,
+            Move move,
+            Disposition disposition,
+            String because,
+            List<RuleResult> results) {
+        Optional<RuleResult> hold = RuleResult.firstHold(results);
+        return new Decision(
+                situation.current(),
+                wanted,
+                move,
+                hold,
+                hold.isPresent() ? Disposition.HOLD : disposition,
+                because,
+                situation.now(),
+                situation.verdicts(),
+                results);
     }
 
     /** A copy with other results of the safety rules. */

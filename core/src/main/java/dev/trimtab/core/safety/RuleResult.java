@@ -4,6 +4,7 @@ import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_ABSENT;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -29,6 +30,10 @@ public record RuleResult(
     /** The plan is blocked, and DNS is not changed. */
     public static RuleResult hold(String rule, String reason, String lifts) {
         return new RuleResult(rule, Outcome.HOLDS, reason, lifts);
+    }
+
+    static Optional<RuleResult> firstHold(List<RuleResult> results) {
+        return results.stream().filter(RuleResult::holds).findFirst();
     }
 
     /** For a drain or pin that an override would let pass. Automatic changes take no override. */

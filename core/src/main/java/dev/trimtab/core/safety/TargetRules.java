@@ -119,6 +119,13 @@ public final class TargetRules {
         return KNOWN_TARGETS.allows("all " + answered.size() + " CDNs in the plan are targets of the name");
     }
 
+    /** For shares that are not going to be written: the published ones, or a part of a proposal. A removed CDN may still have users there. */
+    static List<RuleResult> allowingRemovedCdns(List<RuleResult> results) {
+        return results.stream()
+                .filter(result -> !(result.holds() && result.rule().equals(KNOWN_TARGETS.name())))
+                .toList();
+    }
+
     private static RuleResult allTargetsRed(SafetyReview.Input input) {
         long targets =
                 input.name().targets().size() - input.targets(CdnKind.STATIC).count();
