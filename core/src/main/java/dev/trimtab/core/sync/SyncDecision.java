@@ -580,7 +580,7 @@ record SyncDecision(
     /** The provider has a problem. */
     private Next trouble(SyncStatus known, String reason) {
         Event news = problem(Event.Type.PROVIDER_DEGRADED, reason);
-        return new Next.Wait(known.troubled(reason, now), known.trouble().isEmpty() ? List.of(news) : List.of());
+        return new Next.Wait(known.troubled(reason, now), known.attempts() == 0 ? List.of(news) : List.of());
     }
 
     private Next.Wait failed(String reason) {
@@ -639,7 +639,7 @@ record SyncDecision(
 
     private Next holds(SyncStatus last, RecordSet held, Instant acceptedAt, List<Event> news) {
         List<Event> events = new ArrayList<>(news);
-        if (!before.trouble().isEmpty()) {
+        if (before.attempts() > 0) {
             events.add(event(Event.Type.PROVIDER_RECOVERED, provider() + " works again"));
         }
         return new Next.Leave(last.holds(held, acceptedAt, now), events);

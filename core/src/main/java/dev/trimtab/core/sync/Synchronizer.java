@@ -447,7 +447,7 @@ public final class Synchronizer {
             when unreadable.deferred() && state.status().mayDefer(ports.now()) ->
                 state.update(before -> before.deferred(before.state(), SyncDecision.RETRY_DEFERRED, ports.now()));
             case ReadResult.Unreadable unreadable -> {
-                if (state.status().trouble().isEmpty()) {
+                if (state.status().attempts() == 0) {
                     ports.report(Event.Type.PROVIDER_DEGRADED, name.name(), provider.id(), unreadable.reason());
                 }
                 state.update(before -> before.troubled(unreadable.reason(), ports.now()));

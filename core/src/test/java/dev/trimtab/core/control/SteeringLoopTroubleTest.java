@@ -96,6 +96,37 @@ class SteeringLoopTroubleTest {
     }
 
     @Test
+    void a_write_that_only_waited_is_no_recovery_of_its_provider() {
+        changeTtlDuringFreeze();
+
+        world.interventions().end("f1", world.now);
+        world.run(Duration.ofSeconds(15));
+
+        assertThat(world.view().syncStatuses().get(World.DNS).inSync()).isTrue();
+        assertThat(world.eventTypes()).doesNotContain(Event.Type.PROVIDER_RECOVERED);
+    }
+
+    @Test
+    void a_write_that_waits_hides_no_outage_of_its_provider() {
+        changeTtlDuringFreeze();
+
+        world.provider.condition(FakeDnsProvider.Condition.UNREACHABLE);
+        world.run(Duration.ofSeconds(15));
+
+        assertThat(world.eventTypes()).containsOnlyOnce(Event.Type.PROVIDER_DEGRADED);
+    }
+
+    private void changeTtlDuringFreeze() {
+        healthy();
+        world.interventions()
+                .put(new Intervention.Freeze(
+                        "f1", Optional.empty(), Intervention.Freeze.Scope.EVERYTHING, world.claim()));
+        world.ttl(Duration.ofSeconds(45));
+        world.run(Duration.ofSeconds(70));
+        assertThat(world.view().syncStatuses().get(World.DNS).trouble()).contains("may not write");
+    }
+
+    @Test
     void a_restart_keeps_the_plan_and_the_hold_down_and_raises_the_fence() {
         healthy().fail(A, FailureClass.STATUS);
         world.run(Duration.ofSeconds(5));
