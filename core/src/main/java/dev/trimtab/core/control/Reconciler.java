@@ -246,7 +246,10 @@ public final class Reconciler {
         changes.removeIf(at -> !at.isAfter(now.minus(SafetyReview.HOUR)));
         Optional<Publication> publication = memory.publication();
         if (decision.writes()) {
-            if (!followsOtherRegion(candidate, decision)) {
+            SafetyReview.Input change = candidate
+                    .asked()
+                    .review(decision.current(), decision.wanted().orElseThrow(), decision.move());
+            if (!followsOtherRegion(candidate, decision) && !change.continuesDrain()) {
                 changes.add(now);
             }
             publication = Optional.of(publication(decision, memory, candidate.input()));
@@ -283,16 +286,10 @@ public final class Reconciler {
      * because of the same fault. Such changes count as one for the change budget.
      */
     private static boolean followsOtherRegion(Candidate candidate, Decision decision) {
-        if (decision.move() != Move.ESCAPE || decision.loses().isEmpty()) {
-            return false;
-        }
-        Plan before = candidate.state().current().orElseThrow();
-        Plan wanted = decision.wanted().orElseThrow();
-        return wanted.shares().keySet().stream()
-                .allMatch(region -> decision.loses().stream()
-                        .filter(cdn ->
-                                wanted.in(region).of(cdn) < before.in(region).of(cdn))
-                        .allMatch(cdn -> leftElsewhere(candidate, region, cdn)));
+        List<TargetStates.Key> losing = decision.sources();
+        return decision.move() == Move.ESCAPE
+                && !losing.isEmpty()
+                && losing.stream().allMatch(from -> leftElsewhere(candidate, from.region(), from.cdn()));
     }
 
     private static boolean leftElsewhere(Candidate candidate, RegionId region, CdnId cdn) {

@@ -151,9 +151,14 @@ final class StepEvents {
                         && before.heldBy()
                                 .map(RuleResult::rule)
                                 .equals(decision.heldBy().map(RuleResult::rule))
-                        && before.wanted()
-                                .map(Plan::shares)
-                                .equals(decision.wanted().map(Plan::shares)))
+                        && sameMoves(before, decision))
                 .isPresent();
+    }
+
+    /** The size of a held move does not count: it changes every few seconds while a cache warms up. */
+    private static boolean sameMoves(Decision before, Decision decision) {
+        return decision.holds()
+                ? before.move() == decision.move() && before.sources().equals(decision.sources())
+                : before.wanted().map(Plan::shares).equals(decision.wanted().map(Plan::shares));
     }
 }

@@ -460,11 +460,13 @@ public final class CapacityLimits {
                 == 1;
     }
 
-    /** The same for the users who are on origins, in all regions that share its limits. */
-    boolean roomForUsersOfOrigins(Target to) {
+    /** The same for the users of some targets, in all regions that share its limits. */
+    boolean roomFor(Predicate<Target> sources, Target to) {
         return of(to).stream().allMatch(limit -> {
-            double more = limit.regions().stream()
-                    .mapToDouble(region -> situation.onOriginsBp(region) * limit.cost(region, to.cdn()))
+            double more = situation
+                    .probedInAllRegions()
+                    .filter(sources)
+                    .mapToDouble(from -> from.heldBp() * limit.cost(from.region(), to.cdn()))
                     .sum();
             return limit.load(situation.published()) + more <= limit.limitBp() * GIVEN_UP_TO;
         });

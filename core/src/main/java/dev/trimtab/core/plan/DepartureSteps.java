@@ -9,13 +9,13 @@ import dev.trimtab.core.spec.Automation;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /**
  * How many users of the {@link Departures} move with the next write: all who find room. If a limit stops some, they follow in few parts.
@@ -54,14 +54,22 @@ record DepartureSteps(
         }
         List<Users> withoutRoom = left.stream().filter(Users::mayMove).toList();
         Plan plan = asks ? forApproval(base, allocation, leaving, withoutRoom) : allocation.plan();
-        noteRelief(leaving, plan);
+        Set<RegionId> early = withoutRoom.stream()
+                .filter(users -> partWaits(users.source(), base, allocation).isPresent())
+                .map(Users::region)
+                .collect(Collectors.toSet());
+        noteRelief(
+                leaving.stream()
+                        .filter(users -> !early.contains(users.region()))
+                        .toList(),
+                plan);
         situation.regions().stream()
                 .filter(region ->
                         leaving.stream().noneMatch(users -> users.region().equals(region))
                                 && !allocation.shares(region).equals(base.in(region)))
                 .forEach(region ->
                         notes.accept(region, "users make room for those who leave a target in another region"));
-        Set<RegionId> early = waitingRegions(base, plan, allocation, withoutRoom);
+        withoutRoom.forEach(users -> noteLackOfRoom(users.source(), base, plan, allocation));
         return Proposal.of(situation, why, base, plan, false).map(moves -> moves.withEarly(early));
     }
 
@@ -79,24 +87,6 @@ record DepartureSteps(
                 automatic ? allocation.moveWithRoom(leaving, others) : allocation.moveAlone(leaving, others);
             default -> allocation.move(leaving);
         };
-    }
-
-    /** The regions whose next part is not due yet. Notes why users stay. */
-    private Set<RegionId> waitingRegions(Plan base, Plan plan, Allocation allocation, List<Users> withoutRoom) {
-        Set<RegionId> waiting = new HashSet<>();
-        for (Users users : withoutRoom) {
-            RegionId region = users.region();
-            Target from = users.source();
-            int moved = base.in(region).movedTo(allocation.shares(region));
-            Optional<String> wait = partWaits(from, moved, allocation);
-            String keeps = from + " keeps " + from.shareInWords(from.shareIn(wait.isPresent() ? base : plan));
-            String lack = why == Why.RELIEF ? "may take more" : "has capacity for it";
-            String next = wait.isPresent() && moved >= MOVE_MIN_BP ? ", and the next part waits" + wait.get() : "";
-            notes.accept(region, keeps + ": no other target " + lack + " (" + allocation.fullIn(region) + ")" + next);
-            NewOutage.roomAwaited(from).ifPresent(text -> notes.accept(region, text));
-            wait.ifPresent(any -> waiting.add(region));
-        }
-        return waiting;
     }
 
     private boolean warmsUpInLongOutage(List<Users> waiting) {
@@ -175,7 +165,8 @@ record DepartureSteps(
     }
 
     /** What a part of a move waits for, so that a move that a limit shortens needs few writes. Empty when it goes now. */
-    private Optional<String> partWaits(Target from, int movedBp, Allocation allocation) {
+    private Optional<String> partWaits(Target from, Plan base, Allocation allocation) {
+        int movedBp = base.in(from.region()).movedTo(allocation.shares(from.region()));
         // Otherwise users of a slow CDN would go back and forth with every small change of demand.
         boolean forLatency = why == Why.RELIEF && from.reducedForLatency();
         int leastBp = forLatency ? situation.failback().stepMaxBp() : MOVE_MIN_BP;
@@ -214,5 +205,16 @@ record DepartureSteps(
                 notes.accept(from.region(), from + " gives up " + Shares.percent(lost) + ": " + reason);
             }
         }
+    }
+
+    private void noteLackOfRoom(Target from, Plan base, Plan plan, Allocation allocation) {
+        RegionId region = from.region();
+        Optional<String> wait = partWaits(from, base, allocation);
+        boolean someFit = base.in(region).movedTo(allocation.shares(region)) >= MOVE_MIN_BP;
+        String keeps = from + " keeps " + from.shareInWords(from.shareIn(wait.isPresent() ? base : plan));
+        String lack = why == Why.RELIEF ? "may take more" : "has capacity for it";
+        String next = wait.isPresent() && someFit ? ", and the next part waits" + wait.get() : "";
+        notes.accept(region, keeps + ": no other target " + lack + " (" + allocation.fullIn(region) + ")" + next);
+        NewOutage.roomAwaited(from).ifPresent(text -> notes.accept(region, text));
     }
 }

@@ -8,6 +8,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -51,6 +52,15 @@ record Destinations(Situation situation, RegionId region, Planner.Refused refuse
 
     /** @param inUse the targets that count as in use for this move */
     Ranking ranked(Predicate<Target> may, Predicate<Target> inUse) {
+        return ranked(may, inUse, (edge, other) -> failsFarLess(edge, other) || avoidsLesserFault(edge, other));
+    }
+
+    /** For shares by weight, which no comparison of two targets changes. */
+    Ranking withoutComparing(Predicate<Target> may) {
+        return ranked(may, Target::in, (edge, other) -> false);
+    }
+
+    private Ranking ranked(Predicate<Target> may, Predicate<Target> inUse, BiPredicate<Target, Target> better) {
         List<Target> all = situation
                 .targets(region)
                 .filter(may)
@@ -58,7 +68,14 @@ record Destinations(Situation situation, RegionId region, Planner.Refused refuse
                 .toList();
         Map<Place, List<Target>> byPlace = all.stream()
                 .collect(Collectors.groupingBy(
-                        to -> place(to, all, inUse), () -> new TreeMap<>(Place.BEST_FIRST), Collectors.toList()));
+                        to -> place(
+                                to,
+                                all.stream()
+                                        .filter(edge -> better.test(edge, to))
+                                        .toList(),
+                                inUse),
+                        () -> new TreeMap<>(Place.BEST_FIRST),
+                        Collectors.toList()));
         List<List<Target>> groups = new ArrayList<>();
         byPlace.forEach((place, equal) -> {
             if (place.rank() == Rank.IN_USE) {
@@ -75,24 +92,20 @@ record Destinations(Situation situation, RegionId region, Planner.Refused refuse
         return new Ranking(groups);
     }
 
-    /** Whatever its own rank is, a target comes after the edges that fail far less. A first plan keeps to the weights. */
-    private Place place(Target to, List<Target> all, Predicate<Target> inUse) {
+    /** Whatever its own rank is, a target comes after the edges that are far better. */
+    private static Place place(Target to, List<Target> better, Predicate<Target> inUse) {
         Rank last = rank(to, inUse.test(to));
-        int betterEdges = 0;
-        for (Target edge : all) {
-            if (situation.current().isPresent() && outranks(edge, to)) {
-                last = Collections.max(List.of(last, rank(edge, inUse.test(edge))));
-                betterEdges++;
-            }
+        for (Target edge : better) {
+            last = Collections.max(List.of(last, rank(edge, inUse.test(edge))));
         }
-        return new Place(last, betterEdges);
+        return new Place(last, better.size());
     }
 
     /**
      * Whether an edge fails far less than another target. One that users have left may be HEALTHY for a moment between its errors;
      * only edges without errors come before it.
      */
-    static boolean outranks(Target edge, Target other) {
+    static boolean failsFarLess(Target edge, Target other) {
         if (!TargetComparison.failsFarMore(other.verdict(), edge.verdict())) {
             return false;
         }
@@ -100,7 +113,27 @@ record Destinations(Situation situation, RegionId region, Planner.Refused refuse
                 || (!other.in()
                         && (edge.healthy() || edge.withoutErrors())
                         && !TargetComparison.hasErrors(edge.verdict()));
-        return inDoubt && edge.edge() && edge.usable() && !edge.drained() && !edge.ending();
+        return inDoubt && staysUsable(edge);
+    }
+
+    /**
+     * Whether an edge without errors is far better than a target that is slow, or down in one network. Not with one answer: the
+     * weights would soon move all users a second time.
+     */
+    private boolean avoidsLesserFault(Target edge, Target other) {
+        boolean farBetter = (other.verdict().slowOnly() && TargetComparison.gains(other.verdict(), edge.verdict()))
+                || (TargetComparison.failsFarMore(other.verdict(), edge.verdict())
+                        && other.downIn().isPresent());
+        return farBetter
+                && !situation.oneAnswer()
+                && staysUsable(edge)
+                && (edge.in() || edge.reducedForLatency())
+                && !edge.anySignOfErrors()
+                && !TargetComparison.hasMoreErrors(edge.verdict(), other.verdict());
+    }
+
+    private static boolean staysUsable(Target edge) {
+        return edge.edge() && edge.usable() && !edge.drained() && !edge.ending();
     }
 
     private static Rank rank(Target to, boolean in) {

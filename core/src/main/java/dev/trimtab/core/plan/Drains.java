@@ -18,8 +18,19 @@ record Drains(Situation situation, RegionId region, Planner.Refused refused) imp
                         from,
                         from.heldBp(),
                         takers(drain, from),
-                        () -> Optional.of(from + " is drained, but keeps " + from.shareInWords(from.heldBp())
-                                + ": no other target may take users")));
+                        () -> Optional.of(from + " is drained, but keeps " + from.shareInWords(from.heldBp()) + ": "
+                                + whyStay(drain, from))));
+    }
+
+    private static String whyStay(Intervention.Drain drain, Target from) {
+        return from.others()
+                .filter(to -> !to.drained() && awaitsVerdict(drain, from, to))
+                .findFirst()
+                .map(to -> to
+                        + (to.mayStillFail()
+                                ? " has not been seen to work since it failed"
+                                : " has no verdict, and only a new drain goes on without one"))
+                .orElse("no other target may take users");
     }
 
     private Ranking takers(Intervention.Drain drain, Target from) {
@@ -39,14 +50,15 @@ record Drains(Situation situation, RegionId region, Planner.Refused refused) imp
         List<Target> others =
                 ranking.groupOf(to).filter(other -> !other.returnsAfterFault()).toList();
         return to.returnsAfterFault()
-                && others.stream().allMatch(other -> other.availableEdge() && !sharesRoom(other))
+                && others.stream().allMatch(other -> other.availableEdge() && !regionsCompeteFor(other))
                 && others.stream().anyMatch(other -> other.heldBp() > to.heldBp());
     }
 
-    /** Whether users of another region may need its capacity. */
-    private boolean sharesRoom(Target edge) {
-        return situation.limits().of(edge).stream()
-                .anyMatch(limit -> limit.regions().size() > 1);
+    /** Whether regions share its capacity, and that is too small for all users who must leave their targets. */
+    private boolean regionsCompeteFor(Target edge) {
+        CapacityLimits limits = situation.limits();
+        return limits.of(edge).stream().anyMatch(limit -> limit.regions().size() > 1)
+                && !limits.roomFor(Target::leaving, edge);
     }
 
     /** Whether all targets but drained origins have been down for as long as the sorry page requires. */

@@ -257,7 +257,7 @@ record Failovers(Situation situation, RegionId region, Planner.Refused refused) 
             return Optional.empty();
         }
         return order.subList(0, order.indexOf(to)).stream()
-                .filter(edge -> (!to.edge() || Destinations.outranks(edge, to)) && lacksProof(failing, edge))
+                .filter(edge -> (!to.edge() || Destinations.failsFarLess(edge, to)) && lacksProof(failing, edge))
                 .findFirst();
     }
 

@@ -259,7 +259,7 @@ record GoalShares(Situation situation, Plan plan, boolean limited, boolean enoug
     /** The targets that get users by weight, the best first. A first plan also uses those that fail partly. */
     static Ranking takers(Situation situation, RegionId region, Refused refused) {
         return new Destinations(situation, region, refused)
-                .ranked(to -> !to.sorryPage()
+                .withoutComparing(to -> !to.sorryPage()
                         && to.in()
                         && !to.ending()
                         && (situation.current().isEmpty() ? to.usable() : to.healthy()));

@@ -22,11 +22,12 @@ public record OfferedFailover(Plan plan, SortedMap<RegionId, SortedMap<CdnId, Ve
 
     /**
      * The situation with the offer's verdicts in regions that are between two runs of errors. The whole step then uses these. So nothing is
-     * upheld where a write needs no approval: in other modes, and during a drain or pin.
+     * upheld where a write needs no approval: in other modes, and while a drain or pin has users to move.
      */
     public Situation upheldIn(Situation now) {
         if (now.name().automation() != Automation.RECOMMEND
-                || now.interventions().changeSharesOf(now.name().name())) {
+                || now.current().isEmpty()
+                || now.interventions().active().stream().anyMatch(now::asksForOtherShares)) {
             return now;
         }
         TreeMap<RegionId, SortedMap<CdnId, Verdict>> all = new TreeMap<>(now.verdicts());

@@ -2,6 +2,7 @@ package dev.trimtab.core.plan;
 
 import dev.trimtab.core.health.Evidence;
 import dev.trimtab.core.health.Verdict;
+import dev.trimtab.core.intervention.Intervention;
 import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.name.Shares;
 import java.time.Instant;
@@ -79,6 +80,12 @@ record PartialMoves(Situation situation, RegionId region, Planner.Refused refuse
 
     /** Why users do not go to a target that looks better. */
     private Optional<String> doubt(Target from, Target to) {
+        if (from.slowEdge()
+                && !to.in()
+                && !to.reducedForLatency()
+                && situation.frozen(Intervention.Freeze.Scope.RETURNS)) {
+            return Optional.of("it is only slow, and a freeze holds the return to " + to);
+        }
         Evidence there = to.verdict().evidence();
         boolean moreErrors = to.in()
                 && there.halfHour().ratio()
@@ -196,13 +203,16 @@ record PartialMoves(Situation situation, RegionId region, Planner.Refused refuse
 
     /**
      * Whether an edge is among the first to take users of one that fails partly. One whose users are returning is: otherwise the
-     * next step of its return would move many of them again. One that they left because it is slow is not: they would leave it
+     * next step of its return would move many of them again. One that they left and that is slow is not: they would leave it
      * again.
      */
     private static boolean takesByWeight(Target to) {
         return SignalGate.errors(to).isEmpty()
                 && (to.in()
-                        || (to.rested() && to.returns().open() && !to.returns().asksFirst()));
+                        || (to.healthy()
+                                && to.rested()
+                                && to.returns().open()
+                                && !to.returns().asksFirst()));
     }
 
     /** The largest share of a CDN whose contract ends. */

@@ -178,7 +178,7 @@ public final class Planner {
         if ((why == Why.FIRST) != situation.current().isEmpty()) {
             return Optional.empty();
         }
-        if (CAN_WAIT.contains(why) && removed.haveUsers() && removed.delay(why, base())) {
+        if (CAN_WAIT.contains(why) && removed.haveUsers() && removed.delay(base())) {
             return Optional.empty();
         }
         Optional<Proposal> proposed = switch (why) {
@@ -208,7 +208,7 @@ public final class Planner {
 
     private Optional<Proposal> rebalancing(Refused refused) {
         Optional<Proposal> moves = removed.haveUsers()
-                ? removed.leave(refused, goals.base(refused))
+                ? removed.leave(goals.base(refused))
                 : new Rebalancing(situation, limits, goals, this::note).propose(refused);
         return moves.or(() -> split.isPresent() ? split.get().end(refused, this::note) : intoDefault(refused));
     }
@@ -306,7 +306,14 @@ public final class Planner {
                     .filter(pin -> !refused.regions().contains(region))
                     .ifPresent(pin -> shares.put(region, pin.shares()));
         }
-        return Proposal.of(situation, Why.OPERATOR, base, new Plan(base.name(), shares), false)
+        Plan plan = new Plan(base.name(), shares);
+        // A pin may ask for exactly what users of a removed CDN get with any write.
+        boolean pinMovesThem = plan.sameSharesAs(base)
+                && refused.equals(Refused.NOTHING)
+                && situation.regions().stream()
+                        .anyMatch(region ->
+                                situation.pinned(region) && !removed.in(region).isEmpty());
+        return Proposal.of(situation, Why.OPERATOR, pinMovesThem ? situation.published() : base, plan, false)
                 .map(moves -> moves.withEarly(drained.map(Proposal::early).orElse(Set.of())));
     }
 }

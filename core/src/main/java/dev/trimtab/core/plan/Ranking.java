@@ -49,14 +49,14 @@ record Ranking(List<List<Target>> groups) {
     }
 
     /** With some targets before all others. */
-    Ranking first(Predicate<Target> which) {
+    Ranking preferring(Predicate<Target> which) {
         return only(which).then(only(which.negate()));
     }
 
     /** With some targets after the others of their group. */
     Ranking lastInGroup(Predicate<Target> which) {
         return groups.stream()
-                .map(group -> oneGroup(group.stream()).first(which.negate()))
+                .map(group -> oneGroup(group.stream()).preferring(which.negate()))
                 .reduce(NONE, Ranking::then);
     }
 }

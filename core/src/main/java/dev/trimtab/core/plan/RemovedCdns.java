@@ -1,6 +1,5 @@
 package dev.trimtab.core.plan;
 
-import dev.trimtab.core.gate.OriginGate;
 import dev.trimtab.core.health.Verdict;
 import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.RegionId;
@@ -27,7 +26,7 @@ record RemovedCdns(Situation situation, CapacityLimits limits, BiConsumer<Region
         List<String> waits = new ArrayList<>();
         RemovedCdns removed = new RemovedCdns(
                 situation, situation.limits(), (where, text) -> waits.add(text + " in region " + where));
-        if (removed.delay(Why.REBALANCE, removed.emptied(Refused.NOTHING)) || removed.awaitVerdict()) {
+        if (removed.lastThatWork(removed.emptied(Refused.NOTHING)) || removed.awaitVerdict()) {
             return new Planner.Failover(List.of(), Optional.of(waits.getFirst()));
         }
         return new Planner.Failover(
@@ -38,7 +37,7 @@ record RemovedCdns(Situation situation, CapacityLimits limits, BiConsumer<Region
         return situation.regions().stream().anyMatch(region -> !in(region).isEmpty());
     }
 
-    private List<CdnId> in(RegionId region) {
+    List<CdnId> in(RegionId region) {
         return situation.removed(situation.current().orElseThrow().in(region));
     }
 
@@ -138,13 +137,12 @@ record RemovedCdns(Situation situation, CapacityLimits limits, BiConsumer<Region
     // ---- when they go
 
     /**
-     * Whether a move that can wait does so, because its write would send these users to a failing or full target. A rebalancing
-     * is their own move, and {@link #leave} checks its capacity.
+     * Whether a move that can wait does so, because its write would send these users to a failing or full target.
      *
      * @param without see {@link #emptied}
      */
-    boolean delay(Why why, Plan without) {
-        return lastThatWork(without) || (why != Why.REBALANCE && lackCapacity(without));
+    boolean delay(Plan without) {
+        return lastThatWork(without) || lackCapacity(without);
     }
 
     private boolean lastThatWork(Plan without) {
@@ -167,25 +165,17 @@ record RemovedCdns(Situation situation, CapacityLimits limits, BiConsumer<Region
                 && situation.probed(to.region()).anyMatch(other -> other.unhealthy() && other.heldBp() > 0);
     }
 
+    /** A sorry page does not count as room. */
     private boolean lackCapacity(Plan without) {
-        boolean lack = overloads(without);
+        boolean lack = limits.overloads(situation.published(), without)
+                || situation.allTargets().stream().anyMatch(to -> to.sorryPage() && to.shareIn(without) > to.heldBp());
         if (lack) {
-            noteWaitForCapacity();
+            situation
+                    .regions()
+                    .forEach(region ->
+                            noteWait(region, "until the others have capacity for it, or a pin moves its users"));
         }
         return lack;
-    }
-
-    /** A sorry page does not count as room. */
-    private boolean overloads(Plan without) {
-        return limits.overloads(situation.published(), without) || toSorryPage(without);
-    }
-
-    private boolean toSorryPage(Plan without) {
-        return situation.allTargets().stream().anyMatch(to -> to.sorryPage() && to.shareIn(without) > to.heldBp());
-    }
-
-    private void noteWaitForCapacity() {
-        situation.regions().forEach(region -> noteWait(region, "until the others have capacity for it"));
     }
 
     /** Whether some users would get a CDN that was last seen failing. */
@@ -193,23 +183,22 @@ record RemovedCdns(Situation situation, CapacityLimits limits, BiConsumer<Region
         return situation.targets(region).anyMatch(to -> to.mayStillFail() && to.shareIn(without) > to.heldBp());
     }
 
-    /** A write for these users alone. It waits until the targets have been probed and have capacity, unless they never will. */
-    Optional<Proposal> leave(Refused refused, Plan without) {
-        Plan same = situation.published();
-        // If a rule holds their best move, they are better off where they are.
-        if ((!refused.equals(Refused.NOTHING) && overloads(without))
-                || awaitVerdict()
+    /** A write for these users alone. It waits until the targets have been probed and have capacity. */
+    Optional<Proposal> leave(Plan without) {
+        if (awaitVerdict()
+                || lackCapacity(without)
                 || situation.regions().stream().anyMatch(region -> leavesUnserved(without, region))) {
             return Optional.empty();
         }
-        boolean fits = limits.fit(same, without, situation.use()).part() == 1 && !toSorryPage(without);
-        if (!fits && mayFitLater(without)) {
-            noteWaitForCapacity();
+        Plan same = situation.published();
+        boolean missesFit = limits.fit(same, without, situation.use()).part() == 1;
+        if (!missesFit
+                && situation.probedInAllRegions().anyMatch(to -> !to.healthy() || !to.rested() || to.drained())) {
+            situation.regions().forEach(region -> noteWait(region, "until the origin can carry the cache misses"));
             return Optional.empty();
         }
-        String atOnce = fits || situation.oneAnswer()
-                ? ""
-                : ", so all its users leave at once: with weight 0, they would leave as limits allow";
+        String atOnce =
+                missesFit ? "" : ", so all its users leave at once: with weight 0, they would leave as limits allow";
         for (RegionId region : situation.regions()) {
             in(region).forEach(cdn -> notes.accept(region, cdn + " is no longer a target" + atOnce));
         }
@@ -227,23 +216,6 @@ record RemovedCdns(Situation situation, CapacityLimits limits, BiConsumer<Region
                 .toList();
         unknown.forEach(target -> noteWait(target.region(), "until " + target + " has a verdict"));
         return !unknown.isEmpty();
-    }
-
-    private boolean mayFitLater(Plan without) {
-        boolean trouble = situation
-                .probedInAllRegions()
-                .anyMatch(target -> !target.healthy() || !target.rested() || target.drained());
-        boolean gatesMayOpen = situation.gates().values().stream()
-                .noneMatch(gate -> gate instanceof OriginGate.Closed closed
-                        && closed.refusal().isPresent());
-        Situation open = gatesMayOpen ? situation.withOpenGates() : situation;
-        return trouble && (GoalShares.repaired(open, without).enough() || faultsAddOverload(open, without));
-    }
-
-    /** Whether clearly fewer users would be above a limit once the faults and drains are over. Counts the room on ending CDNs, too. */
-    private boolean faultsAddOverload(Situation open, Plan without) {
-        Plan repaired = new RemovedCdns(open.repaired(), limits, notes).emptied(Refused.NOTHING);
-        return overloads(without) && limits.overloads(repaired, without) && repaired.moved(without) > Goals.MORE_BP;
     }
 
     private void noteWait(RegionId region, String until) {

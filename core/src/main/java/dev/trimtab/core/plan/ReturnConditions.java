@@ -192,12 +192,14 @@ final class ReturnConditions {
                         && edge.spec().usableShareBp() == Shares.WHOLE);
     }
 
-    /** Without an outage, only the first step waits: from the network's first failures, or from the end of the drain if that is earlier. */
+    /** Without an outage, the wait counts from the network's first failures, or from the start of the return if that is earlier. */
     Instant networkWaitEnds() {
         if (target.remembered().afterFault()) {
             return target.verdict().sameUseSince().plus(failback.holdDownMax());
         }
-        Instant due = target.state().returnsAt().orElse(Instant.EPOCH);
+        Instant due = target.state() instanceof TargetState.Returning returning
+                ? returning.since()
+                : target.state().returnsAt().orElse(Instant.EPOCH);
         return target.verdict().votes().stream()
                 .filter(vote -> vote.state() == HealthState.UNHEALTHY)
                 .map(Vote::since)

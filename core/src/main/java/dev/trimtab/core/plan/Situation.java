@@ -473,6 +473,15 @@ public record Situation(
                 .toList();
     }
 
+    /** Whether the published shares do not follow a drain or pin yet. */
+    public boolean asksForOtherShares(Intervention one) {
+        return regionsOf(one).stream().map(current.orElseThrow()::in).anyMatch(held -> switch (one) {
+            case Intervention.Drain drain -> held.of(drain.cdn()) > 0;
+            case Intervention.Pin pin -> !pin.shares().equals(held);
+            case Intervention.Freeze freeze -> false;
+        });
+    }
+
     Optional<Intervention.Pin> pin(RegionId region) {
         return interventions.pinOf(name.name(), region);
     }

@@ -275,7 +275,7 @@ record Target(Situation situation, RegionId region, CdnId cdn) {
                 && SignalGate.holds(this).isEmpty()
                 && situation.spec().safetyRules().stream()
                         .noneMatch(rule -> rule.cdn().equals(Optional.of(cdn)))
-                && situation.limits().roomForUsersOfOrigins(this);
+                && situation.limits().roomFor(from -> !from.edge() && from.standsIn(), this);
     }
 
     /** A network in which it is down for all agents. */

@@ -39,7 +39,7 @@ record Users(RegionId region, Optional<Target> from, int bp, Ranking to) {
     }
 
     Users preferring(Predicate<Target> first) {
-        return toward(to.first(first));
+        return toward(to.preferring(first));
     }
 
     Users toward(Ranking others) {

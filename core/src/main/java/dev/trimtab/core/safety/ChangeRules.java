@@ -58,8 +58,8 @@ final class ChangeRules {
             "changes-per-hour",
             "a change when `limits.changesPerHour` changes were made within the last hour. Returns, rebalancing"
                     + " and moves for latency must leave `limits.reservedForFailovers` of them for failovers; moves off an"
-                    + " overloaded CDN must leave half. Moves away"
-                    + " from an UNHEALTHY target or a sorry page are never blocked",
+                    + " overloaded CDN must leave half. Running drains and moves off"
+                    + " UNHEALTHY targets or sorry pages always pass",
             "waiting, or a higher `limits.changesPerHour`",
             ChangeRules::changesPerHour);
 
@@ -142,8 +142,11 @@ final class ChangeRules {
 
     private static RuleResult changesPerHour(SafetyReview.Input input) {
         List<Instant> recent = input.changesWithinHour();
-        if (input.move() == Move.ESCAPE
-                && (leavesSorryPage(input) || leaves(input, verdict -> verdict.state() == Verdict.State.UNHEALTHY))) {
+        if (input.continuesDrain()) {
+            return CHANGES_PER_HOUR.allows(
+                    recent.size() + " changes within the last hour; a drain that has begun is not limited");
+        }
+        if (leavesSorryPage(input) || leaves(input, verdict -> verdict.state() == Verdict.State.UNHEALTHY)) {
             return CHANGES_PER_HOUR.allows(recent.size() + " changes within the last hour; moves away from an"
                     + " UNHEALTHY target or a sorry page are not limited");
         }

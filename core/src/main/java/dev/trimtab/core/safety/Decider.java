@@ -166,7 +166,7 @@ public final class Decider {
                 return whole;
             }
         }
-        if (moves.isPresent() && own.stream().anyMatch(this::asksForOtherShares)) {
+        if (moves.isPresent() && own.stream().anyMatch(situation::asksForOtherShares)) {
             return moves.get().decision();
         }
         Decision next = firstWriteOrWait().decision();
@@ -185,15 +185,6 @@ public final class Decider {
                                 && allowed.filter(other -> diverts(asked, other, region))
                                         .isEmpty()
                         : !next.in(region).equals(asked.plan().in(region)));
-    }
-
-    private boolean asksForOtherShares(Intervention one) {
-        Plan published = situation.published();
-        return situation.regionsOf(one).stream().anyMatch(region -> switch (one) {
-            case Intervention.Drain drain -> published.in(region).of(drain.cdn()) > 0;
-            case Intervention.Pin pin -> !pin.shares().equals(published.in(region));
-            case Intervention.Freeze freeze -> false;
-        });
     }
 
     /**

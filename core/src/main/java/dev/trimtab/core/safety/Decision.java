@@ -6,17 +6,19 @@ import dev.trimtab.core.health.Verdict;
 import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.ImmutableMaps;
 import dev.trimtab.core.name.RegionId;
-import dev.trimtab.core.name.Shares;
 import dev.trimtab.core.plan.Move;
 import dev.trimtab.core.plan.Plan;
 import dev.trimtab.core.plan.Situation;
+import dev.trimtab.core.plan.TargetStates;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -123,20 +125,24 @@ public record Decision(
         return heldBy.filter(hold -> move == Move.OPERATOR);
     }
 
-    /** CDNs that lose share in at least one region. */
-    public SortedSet<CdnId> loses() {
-        TreeSet<CdnId> losing = new TreeSet<>();
+    /** The targets that users leave, by region. */
+    public List<TargetStates.Key> sources() {
+        List<TargetStates.Key> losing = new ArrayList<>();
         if (current.isPresent() && wanted.isPresent()) {
-            for (RegionId region : wanted.get().shares().keySet()) {
-                Shares after = wanted.get().in(region);
-                current.get().in(region).bp().forEach((cdn, bp) -> {
-                    if (after.of(cdn) < bp) {
-                        losing.add(cdn);
-                    }
-                });
-            }
+            wanted.get()
+                    .shares()
+                    .forEach((region, after) -> current.get().in(region).bp().forEach((cdn, bp) -> {
+                        if (after.of(cdn) < bp) {
+                            losing.add(new TargetStates.Key(region, cdn));
+                        }
+                    }));
         }
         return losing;
+    }
+
+    /** CDNs that lose share in at least one region. */
+    public SortedSet<CdnId> loses() {
+        return sources().stream().map(TargetStates.Key::cdn).collect(Collectors.toCollection(TreeSet::new));
     }
 
     /** CDNs that fail in a region where they have users. */

@@ -58,8 +58,7 @@ public final class LastEdge {
     /**
      * Returns a refusal if the drain would leave the region without a working edge. An edge counts as failed if it was UNHEALTHY or
      * had many errors before the drain, and has not been seen to work since, or if it is far worse than the drained one.
-     * Many errors at another edge end no drain in force: they come and go by chance,
-     * and the operator may have switched the drained CDN off.
+     * A drain in force is not judged again, because its operator may be working on the CDN.
      */
     static Optional<RuleResult> against(Intervention.Drain drain, Situation situation, RegionId region) {
         NameSpec name = situation.name();
@@ -68,21 +67,22 @@ public final class LastEdge {
                 .filter(cdn -> situation.spec().cdn(cdn).kind() == CdnKind.EDGE)
                 .sorted()
                 .toList();
-        if (drain.overridesLiveEdge()
+        boolean inForce =
+                situation.targetStates().of(region, drain.cdn()).state() instanceof TargetState.Drained drained
+                        && drained.interventionId().equals(drain.id());
+        if (inForce
+                || drain.overridesLiveEdge()
                 || !edges.contains(drain.cdn())
                 || !drain.covers(name.name(), region, drain.cdn())) {
             return Optional.empty();
         }
         List<CdnId> others =
                 edges.stream().filter(cdn -> !cdn.equals(drain.cdn())).toList();
-        boolean inForce =
-                situation.targetStates().of(region, drain.cdn()).state() instanceof TargetState.Drained drained
-                        && drained.interventionId().equals(drain.id());
+
         Verdict own = situation.verdict(region, drain.cdn());
         Predicate<CdnId> failed = cdn -> {
             Verdict verdict = situation.verdict(region, cdn);
             return verdict.state() != Verdict.State.ORIGIN_FAULT
-                    && !(inForce && others.contains(cdn) && verdict.state().usable())
                     && (situation.targetStates().failedBefore(verdict, drain)
                             || (others.contains(cdn) && TargetComparison.farWorse(verdict, own)));
         };

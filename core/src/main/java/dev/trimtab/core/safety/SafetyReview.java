@@ -7,6 +7,7 @@ import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.plan.Move;
 import dev.trimtab.core.plan.Plan;
 import dev.trimtab.core.plan.Situation;
+import dev.trimtab.core.plan.TargetState;
 import dev.trimtab.core.safety.SafetyContext.Condition;
 import dev.trimtab.core.spec.CdnKind;
 import dev.trimtab.core.spec.NameSpec;
@@ -156,6 +157,27 @@ public final class SafetyReview {
                     .filter(change -> change.isAfter(at().minus(HOUR)))
                     .sorted()
                     .toList();
+        }
+
+        /** Whether users leave for a drain that has begun. A drain is one change, however many parts it needs. */
+        public boolean continuesDrain() {
+            return move == Move.OPERATOR
+                    && changedRegions().stream().noneMatch(situation::pinned)
+                    && name().targets().stream()
+                            .map(TargetSpec::cdn)
+                            .anyMatch(cdn -> regionsLeaving(cdn).anyMatch(region -> drainHasBegun(region, cdn)));
+        }
+
+        /** Whether it was in force in an earlier round, and shares have changed since it was set. */
+        private boolean drainHasBegun(RegionId region, CdnId cdn) {
+            return situation.targetStates().of(region, cdn).state() instanceof TargetState.Drained
+                    && situation
+                            .interventions()
+                            .drainOf(name().name(), region, cdn)
+                            .filter(drain -> changes.stream()
+                                    .anyMatch(change ->
+                                            !change.isBefore(drain.claim().since())))
+                            .isPresent();
         }
 
         /** Whether users leave a CDN that is no longer a target. No provider can be given a plan that contains it. */

@@ -172,4 +172,16 @@ class AlarmsTest {
                 """))
                 .contains("a safety rule keeps them there. The gate of o is not opened, because rule limit-o");
     }
+
+    @Test
+    void a_held_move_is_reported_once_although_its_size_changes() {
+        assertThat(alarms("""
+                edge a weight=50 atMost=50%
+                edge b weight=50 capacity=55%
+                1m demand 130%
+                2m demand 140%
+                3m demand 150%
+                end 5m
+                """)).containsOnlyOnce("held by limit-a");
+    }
 }

@@ -161,4 +161,21 @@ class ApprovalsTest {
                 end 14m
                 """)).containsEntry("b", 600);
     }
+
+    @Test
+    void a_finished_drain_does_not_end_the_offer_of_a_failover() {
+        assertThat(run("""
+                1s automation recommend
+                edge a weight=50
+                edge b weight=50
+                edge c
+                30s drain d c * until 2h
+                1m fail a 50% *
+                seed 2
+                end 10m
+                """).why())
+                .filteredOn(why -> why.t() > 160)
+                .isNotEmpty()
+                .allSatisfy(why -> assertThat(why.text()).contains("AWAIT_APPROVAL", "→ b 100 %"));
+    }
 }

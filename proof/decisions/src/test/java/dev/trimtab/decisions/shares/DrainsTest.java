@@ -453,4 +453,84 @@ class DrainsTest {
                 end 30m
                 """)).containsOnlyKeys("b");
     }
+
+    @Test
+    void the_recovery_of_a_drained_cdn_does_not_end_its_drain() {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50
+                1m fail a 100% *
+                1m fail b 100% *
+                3m drain d a * until 1h
+                5m fail a 0% *
+                end 8m
+                """)).containsEntry("a", 5_000);
+    }
+
+    @Test
+    void a_capacity_with_room_for_all_drained_users_lets_a_return_keep_its_steps() {
+        assertThat(lastSharesIn("de", """
+                region de 50%
+                edge a weight=40
+                edge b weight=30
+                edge c weight=30 capacity=99%
+                1m fail b 100% *
+                2m fail b 0% *
+                25m drain d a de until 2h
+                end 26m
+                """)).containsEntry("b", 100);
+    }
+
+    @Test
+    void a_drain_names_the_verdict_that_it_waits_for() {
+        assertThat(run("""
+                edge a weight=100 warm=95% cold=20%
+                edge b standby=0% warm=95% cold=20%
+                origin o capacity=20%
+                1m silent default-0,default-1
+                3m drain d a * until 2h
+                4m restart
+                end 5m
+                """).why().getLast().text()).contains("b has no verdict, and only a new drain goes on");
+    }
+
+    @Test
+    void a_drain_prefers_a_standby_to_a_cdn_that_is_down_in_one_network() {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50
+                edge c
+                1m fail a 100% * only=network
+                20m drain d b * until 60m
+                end 25m
+                """)).isEqualTo(Map.of("a", 5_000, "c", 5_000));
+    }
+
+    @Test
+    void a_drain_that_has_begun_ends_although_the_changes_of_the_hour_are_used_up() {
+        assertThat(lastShares("""
+                settings default changesPerHour=12
+                edge a weight=100 warm=95% cold=20%
+                edge b standby=0% warm=95% cold=20%
+                origin o capacity=12%
+                1m fail a 100% *
+                15m fail a 0% *
+                20m drain d b * until 2h
+                end 36m
+                """)).containsOnlyKeys("a");
+    }
+
+    @Test
+    void the_parts_of_a_drain_leave_changes_for_a_later_fault() {
+        assertThat(lastShares("""
+                edge a weight=100 warm=95% cold=20%
+                edge b standby=0% warm=95% cold=20%
+                origin o capacity=12%
+                1m fail a 100% *
+                15m fail a 0% *
+                20m drain d b * until 40m
+                45m fail a 25% *
+                end 53m
+                """)).containsEntry("b", 1_022);
+    }
 }

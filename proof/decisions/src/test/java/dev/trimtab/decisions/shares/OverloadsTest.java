@@ -358,4 +358,13 @@ class OverloadsTest {
                 end 25m
                 """)).extractingByKey("a").matches(bp -> bp < 5_000);
     }
+
+    @Test
+    void full_cdns_share_the_users_of_a_first_plan_by_capacity() {
+        assertThat(lastShares("""
+                edge a weight=50 capacity=30%
+                edge b weight=50 capacity=50%
+                end 1m
+                """)).isEqualTo(Map.of("a", 3_750, "b", 6_250));
+    }
 }

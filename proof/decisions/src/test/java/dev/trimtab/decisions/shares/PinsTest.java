@@ -360,4 +360,23 @@ class PinsTest {
                 end 34m
                 """)).containsEntry("a", 3_500);
     }
+
+    @Test
+    void a_pin_leaves_a_dead_cdn_although_the_changes_of_the_hour_are_used_up() {
+        assertThat(lastShares("""
+                settings default changesPerHour=6
+                edge a weight=40
+                edge b weight=30
+                edge c weight=30
+                1m pin p * a=50,b=50 until 2h
+                2m pin q * a=60,b=40 until 2h
+                3m pin r * a=70,b=30 until 2h
+                4m pin s * a=80,b=20 until 2h
+                5m pin t * a=90,b=10 until 2h
+                6m pin u * a=100 until 2h
+                8m fail a 100% *
+                10m pin v * b=100 until 2h
+                end 11m
+                """)).containsOnlyKeys("b");
+    }
 }

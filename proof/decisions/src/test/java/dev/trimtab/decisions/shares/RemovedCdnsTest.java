@@ -1,5 +1,6 @@
 package dev.trimtab.decisions.shares;
 
+import static dev.trimtab.decisions.shares.Runs.allShares;
 import static dev.trimtab.decisions.shares.Runs.lastShares;
 import static dev.trimtab.decisions.shares.Runs.run;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -105,21 +106,6 @@ class RemovedCdnsTest {
     }
 
     @Test
-    void users_of_a_removed_cdn_wait_for_a_recovery_that_makes_an_overload_smaller() {
-        String text = """
-                settings fast
-                edge a weight=80
-                edge b weight=20 capacity=30%
-                edge c capacity=60%
-                30s fail b 100% *
-                1m remove a
-                3m fail b 0% *
-                """;
-        assertThat(lastShares(text + "end 3m")).containsOnlyKeys("a");
-        assertThat(lastShares(text + "end 10m")).isEqualTo(Map.of("b", 3_000, "c", 7_000));
-    }
-
-    @Test
     void users_of_a_removed_cdn_go_to_a_cold_cache_before_a_full_origin() {
         assertThat(lastShares("""
                 edge a weight=50 warm=95% cold=60%
@@ -135,14 +121,19 @@ class RemovedCdnsTest {
     }
 
     @Test
-    void full_cdns_share_the_users_of_a_removed_one_by_capacity() {
-        assertThat(lastShares("""
+    void users_stay_on_a_removed_cdn_until_the_others_have_capacity_or_a_pin_moves_them() {
+        String text = """
                 edge a weight=50 capacity=30%
                 edge b weight=50 capacity=50%
                 edge c weight=50
                 1m remove c
-                end 5m
-                """)).isEqualTo(Map.of("a", 3_750, "b", 6_250));
+                end 6m
+                """;
+
+        assertThat(allShares(text)).hasSize(1);
+        assertThat(run(text).why().getLast().text()).contains("until the others have capacity for it, or a pin");
+        assertThat(lastShares(text + "5m capacity b 80%")).isEqualTo(Map.of("a", 3_000, "b", 7_000));
+        assertThat(lastShares(text + "5m pin p * a=40%,b=60% until 1h")).isEqualTo(Map.of("a", 4_000, "b", 6_000));
     }
 
     @Test
@@ -168,6 +159,18 @@ class RemovedCdnsTest {
                 1m fail b 100% *
                 5m remove a
                 end 10m
+                """)).containsOnlyKeys("a");
+    }
+
+    @Test
+    void a_pin_moves_the_users_of_a_removed_cdn_to_the_only_one_left() {
+        assertThat(lastShares("""
+                edge a weight=50 capacity=90%
+                edge c weight=50
+                1m fail c 100% *
+                10m remove c
+                12m pin p * a=100 until 2h
+                end 13m
                 """)).containsOnlyKeys("a");
     }
 }

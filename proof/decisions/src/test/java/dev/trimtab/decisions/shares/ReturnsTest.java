@@ -327,4 +327,15 @@ class ReturnsTest {
                 end 60m
                 """)).endsWith(Map.of("o", 10_000), Map.of("b", 10_000), Map.of("a", 10_000));
     }
+
+    @Test
+    void a_return_after_a_drain_pauses_when_the_cdn_fails_in_one_network() {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50
+                1m drain d a * until 5m
+                7m fail a 100% * only=network
+                end 20m
+                """)).containsEntry("a", 100);
+    }
 }

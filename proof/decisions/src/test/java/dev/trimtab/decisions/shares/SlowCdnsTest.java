@@ -501,4 +501,84 @@ class SlowCdnsTest {
                 end 32m
                 """)).containsEntry("b", 2_850);
     }
+
+    @Test
+    void a_failover_goes_to_the_much_faster_of_two_slow_cdns() {
+        assertThat(lastShares("""
+                edge a weight=40
+                edge b weight=40
+                edge c weight=20
+                1m slow a 900% *
+                1m slow b 300% *
+                20m fail c 100% *
+                end 21m
+                """)).isEqualTo(Map.of("a", 2_000, "b", 8_000));
+    }
+
+    @Test
+    void a_partial_move_does_not_fill_a_returning_cdn_that_is_slow() {
+        assertThat(lastShares("""
+                edge a weight=40
+                edge b weight=40
+                edge c weight=20
+                1m drain d a * until 5m
+                7m slow a 500% *
+                10m fail b 15% *
+                end 23m
+                """)).isEqualTo(Map.of("a", 100, "b", 2_000, "c", 7_900));
+    }
+
+    @Test
+    void latency_does_not_continue_a_frozen_return() {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50
+                1m fail a 100% *
+                3m fail a 0% *
+                25m freeze f returns until 60m
+                30m slow b 400% *
+                42m slow b 100% *
+                end 40m
+                """)).containsEntry("a", 100);
+    }
+
+    @Test
+    void a_move_that_waits_is_not_reported_as_made() {
+        assertThat(run("""
+                edge a weight=50 capacity=70%
+                edge b weight=50 capacity=70%
+                1m slow a 800% *
+                20m demand 130%
+                35m demand 100%
+                end 45m
+                """).why())
+                .filteredOn(why -> why.text().startsWith("KEEP"))
+                .isNotEmpty()
+                .allSatisfy(why -> assertThat(why.text()).doesNotContainPattern("gives up \\d"));
+    }
+
+    @Test
+    void with_one_answer_latency_sends_nobody_to_a_far_smaller_cdn() {
+        assertThat(lastShares("""
+                provider dns1 rfc2136
+                edge a weight=50
+                edge b weight=40 capacity=90%
+                edge c capacity=30%
+                1m slow b 300% *
+                4m fail a 100% *
+                end 15m
+                """)).containsOnlyKeys("b");
+    }
+
+    @Test
+    void a_freeze_of_returns_keeps_nobody_on_the_far_slower_cdn() {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50
+                1m slow a 300% *
+                22m freeze f returns until 3h
+                30m slow b 2000% *
+                end 32m
+                """)).containsEntry("a", 3_500);
+    }
 }

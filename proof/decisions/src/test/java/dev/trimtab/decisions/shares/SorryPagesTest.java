@@ -291,4 +291,16 @@ class SorryPagesTest {
                 end 20m
                 """)).containsOnlyKeys("a");
     }
+
+    @Test
+    void users_of_a_full_target_make_room_for_those_of_a_sorry_page() {
+        assertThat(lastShares("""
+                edge a weight=50 warm=95% cold=70%
+                origin o capacity=30%
+                static s
+                1m fail a 100% *
+                6m fail a 0% *
+                end 10m
+                """)).containsOnlyKeys("a");
+    }
 }
