@@ -81,6 +81,8 @@ class PartialFaultsTest {
         world.run(Duration.ofSeconds(40));
         int reduced = world.published().of(A);
         assertThat(reduced).isLessThan(2_000);
+        // Still slow, but too little for a comparison of latencies to decide.
+        world.slow.put(A, Duration.ofMillis(100));
         int writes = world.writes();
 
         world.failsEvery.put(B, 3);
