@@ -6,11 +6,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimtab.core.event.Event;
 import dev.trimtab.core.intervention.Intervention;
+import dev.trimtab.core.name.ProviderId;
 import dev.trimtab.core.port.WriteLanes.Urgency;
 import dev.trimtab.core.spec.FailureClass;
 import dev.trimtab.core.sync.SyncStatus;
+import dev.trimtab.fake.FakeDnsProvider;
 import dev.trimtab.fake.FakeDnsProvider.Condition;
 import java.time.Duration;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -94,6 +98,20 @@ class DeferredCallTest {
 
         assertThat(fresh.writes()).isOne();
         assertThat(fresh.eventTypes()).doesNotContain(Event.Type.PROVIDER_DEGRADED);
+    }
+
+    @Test
+    void a_deferred_first_read_does_not_hold_the_first_plan_at_another_provider() {
+        FakeDnsProvider free = new FakeDnsProvider(World.DNS, FakeDnsProvider.EXACT);
+        FakeDnsProvider limited = new FakeDnsProvider(new ProviderId("limited"), FakeDnsProvider.EXACT);
+        limited.condition(Condition.DEFERS_CALLS);
+
+        new World(new TreeMap<>(Map.of(free.id(), free, limited.id(), limited)), (server, name, type, timeout) -> {
+                    throw new IllegalStateException("the fakes have no servers");
+                })
+                .run(Duration.ofSeconds(30));
+
+        assertThat(free.applied()).hasSize(1);
     }
 
     @Test

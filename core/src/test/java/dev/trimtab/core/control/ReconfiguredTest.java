@@ -44,6 +44,9 @@ class ReconfiguredTest {
         world.run(Duration.ofSeconds(90));
         assertThat(world.published()).isEqualTo(before);
         assertThat(world.eventTypes()).doesNotContain(Event.Type.ROUND_FAILED);
+        assertThat(world.view().syncStatuses().get(World.DNS))
+                .as("what the alert TrimtabNotPublished needs")
+                .matches(status -> !status.inSync() && !status.trouble().isEmpty());
 
         world.truth.put(C, new Outcome.Pass());
         world.run(Duration.ofSeconds(10));
