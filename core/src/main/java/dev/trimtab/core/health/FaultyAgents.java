@@ -8,6 +8,7 @@ import dev.trimtab.core.observe.Report;
 import dev.trimtab.core.spec.FailureClass;
 import dev.trimtab.core.spec.Spec;
 import dev.trimtab.core.spec.VantageSpec;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.EnumSet;
@@ -42,6 +43,9 @@ final class FaultyAgents {
 
     /** Against a few failures here, so many of the newest probes must have passed at another agent. */
     private static final int CLEAN_PROBES = 30;
+
+    /** Other agents see a partial fault within this time after the first one. */
+    private static final Duration OTHERS_NOTICE = Duration.ofMinutes(3);
 
     private final Spec spec;
     private final Collection<AgentState> all;
@@ -113,7 +117,9 @@ final class FaultyAgents {
             }
             Comparison compared = compare(agentState, failing, other);
             if (compared.known() > 0) {
-                boolean contradicts = agentState.mute().isPresent() ? compared.differs() : compared.contradicts();
+                boolean contradicts = agentState.mute().isPresent()
+                        ? compared.differs() && !differsAtOneCdnOnly(agentState, failing, other)
+                        : compared.contradicts();
                 anywhere.merge(peer.network(), contradicts, Boolean::logicalAnd);
                 if (sameRegion) {
                     inRegion.merge(peer.network(), contradicts, Boolean::logicalAnd);
@@ -231,6 +237,31 @@ final class FaultyAgents {
             }
         }
         return new Comparison(known, passed, further, cdns.size());
+    }
+
+    /**
+     * Whether one CDN is down here, and all other failing targets answer most requests and have errors there, too. The agent was then
+     * only the first to see those errors. While it is muted, nobody knows that the CDN is down in its network.
+     */
+    private static boolean differsAtOneCdnOnly(AgentState agentState, int[] failing, AgentState other) {
+        Instant latest = agentState.mute().orElseThrow().since().plus(OTHERS_NOTICE);
+        Set<CdnId> down = new HashSet<>();
+        for (int position : failing) {
+            CheckId check = agentState.layout().check(position);
+            ProbeCounts here = agentState.checkState(position).newest(CheckHealth.MEMORY_PROBES);
+            if (here.allFailed()) {
+                down.add(check.target().cdn());
+            }
+            boolean shared = 2 * here.failed() < here.probes()
+                    && other.checkState(check)
+                            .filter(there -> there.status() == AgentState.DEGRADED
+                                    && there.health().since().isBefore(latest))
+                            .isPresent();
+            if (down.size() >= CDNS_MIN || !(here.allFailed() || shared)) {
+                return false;
+            }
+        }
+        return !down.isEmpty();
     }
 
     /** Whether the newest probe there may have run before the outage began here. */
