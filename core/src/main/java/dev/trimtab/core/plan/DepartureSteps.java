@@ -54,13 +54,13 @@ record DepartureSteps(
         }
         List<Users> withoutRoom = left.stream().filter(Users::mayMove).toList();
         Plan plan = asks ? forApproval(base, allocation, leaving, withoutRoom) : allocation.plan();
-        Set<RegionId> early = withoutRoom.stream()
+        Set<RegionId> paused = withoutRoom.stream()
                 .filter(users -> partWaits(users.source(), base, allocation).isPresent())
                 .map(Users::region)
                 .collect(Collectors.toSet());
         noteRelief(
                 leaving.stream()
-                        .filter(users -> !early.contains(users.region()))
+                        .filter(users -> !paused.contains(users.region()))
                         .toList(),
                 plan);
         situation.regions().stream()
@@ -70,7 +70,7 @@ record DepartureSteps(
                 .forEach(region ->
                         notes.accept(region, "users make room for those who leave a target in another region"));
         withoutRoom.forEach(users -> noteLackOfRoom(users.source(), base, plan, allocation));
-        return Proposal.of(situation, why, base, plan, false).map(moves -> moves.withEarly(early));
+        return Proposal.of(situation, why, base, plan, false).map(moves -> moves.withPaused(paused));
     }
 
     /** Returns those who stay. */

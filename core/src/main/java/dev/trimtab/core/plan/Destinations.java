@@ -52,7 +52,7 @@ record Destinations(Situation situation, RegionId region, Planner.Refused refuse
 
     /** @param inUse the targets that count as in use for this move */
     Ranking ranked(Predicate<Target> may, Predicate<Target> inUse) {
-        return ranked(may, inUse, (edge, other) -> failsFarLess(edge, other) || avoidsLesserFault(edge, other));
+        return ranked(may, inUse, (edge, other) -> failsFarLess(edge, other) || fasterOrReachesMore(edge, other));
     }
 
     /** For shares by weight, which no comparison of two targets changes. */
@@ -92,6 +92,28 @@ record Destinations(Situation situation, RegionId region, Planner.Refused refuse
         return new Ranking(groups);
     }
 
+    /** For users who all leave at once: within each group, targets with errors and those that are still returning come last. */
+    Ranking safestFirst(Predicate<Target> may) {
+        Ranking ranking = ranked(may).lastInGroup(Target::anySignOfErrors);
+        return ranking.lastInGroup(to -> keepsItsSteps(to, ranking));
+    }
+
+    /** A CDN that returns after a fault takes only the rest, if the others of its group are healthy edges and one has proven that it carries more. */
+    private boolean keepsItsSteps(Target to, Ranking ranking) {
+        List<Target> others =
+                ranking.groupOf(to).filter(other -> !other.returnsAfterFault()).toList();
+        return to.returnsAfterFault()
+                && others.stream().allMatch(other -> other.availableEdge() && !regionsCompeteFor(other))
+                && others.stream().anyMatch(other -> other.heldBp() > to.heldBp());
+    }
+
+    /** Whether regions share its capacity, and that is too small for all users who must leave their targets. */
+    private boolean regionsCompeteFor(Target edge) {
+        CapacityLimits limits = situation.limits();
+        return limits.of(edge).stream().anyMatch(limit -> limit.regions().size() > 1)
+                && !limits.roomFor(Target::leaving, edge);
+    }
+
     /** Whatever its own rank is, a target comes after the edges that are far better. */
     private static Place place(Target to, List<Target> better, Predicate<Target> inUse) {
         Rank last = rank(to, inUse.test(to));
@@ -120,7 +142,7 @@ record Destinations(Situation situation, RegionId region, Planner.Refused refuse
      * Whether an edge without errors is far better than a target that is slow, or down in one network. Not with one answer: the
      * weights would soon move all users a second time.
      */
-    private boolean avoidsLesserFault(Target edge, Target other) {
+    private boolean fasterOrReachesMore(Target edge, Target other) {
         boolean farBetter = (other.verdict().slowOnly() && TargetComparison.gains(other.verdict(), edge.verdict()))
                 || (TargetComparison.failsFarMore(other.verdict(), edge.verdict())
                         && other.downIn().isPresent());

@@ -34,31 +34,13 @@ record Drains(Situation situation, RegionId region, Planner.Refused refused) imp
     }
 
     private Ranking takers(Intervention.Drain drain, Target from) {
-        Ranking ranking = destinations()
-                .ranked(to -> to.sorryPage()
+        return destinations()
+                .safestFirst(to -> to.sorryPage()
                         ? replacesOrigin(to, from)
                         : !worseForDrained(to, from)
                                 && !awaitsVerdict(drain, from, to)
                                 && (drain.overridesLiveEdge() || !bringsManyErrors(from, to))
-                                && !badDetour(from, to))
-                .lastInGroup(Target::anySignOfErrors);
-        return ranking.lastInGroup(to -> keepsItsSteps(to, ranking));
-    }
-
-    /** A CDN that returns after a fault takes only the rest, if the others of its group are healthy edges and one has proven that it carries more. */
-    private boolean keepsItsSteps(Target to, Ranking ranking) {
-        List<Target> others =
-                ranking.groupOf(to).filter(other -> !other.returnsAfterFault()).toList();
-        return to.returnsAfterFault()
-                && others.stream().allMatch(other -> other.availableEdge() && !regionsCompeteFor(other))
-                && others.stream().anyMatch(other -> other.heldBp() > to.heldBp());
-    }
-
-    /** Whether regions share its capacity, and that is too small for all users who must leave their targets. */
-    private boolean regionsCompeteFor(Target edge) {
-        CapacityLimits limits = situation.limits();
-        return limits.of(edge).stream().anyMatch(limit -> limit.regions().size() > 1)
-                && !limits.roomFor(Target::leaving, edge);
+                                && !badDetour(from, to));
     }
 
     /** Whether all targets but drained origins have been down for as long as the sorry page requires. */

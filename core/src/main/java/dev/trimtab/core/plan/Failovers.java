@@ -174,19 +174,15 @@ record Failovers(Situation situation, RegionId region, Planner.Refused refused) 
         boolean lasting = (from.longDead() && failsNearlyAlways(failing))
                 || targets().anyMatch(page -> sorryPageDue(page, failing));
         Ranking to = destinations()
-                .ranked(takes.or(other -> lasting && betterThanNothing(other)).and(other -> !toEdge || other.usable()));
+                .safestFirst(
+                        takes.or(other -> lasting && betterThanNothing(other)).and(other -> !toEdge || other.usable()));
         Optional<String> reports =
                 to.isEmpty() || groups.isEmpty() ? Optional.empty() : NewOutage.awaitedReports(from, groups.best());
         return Departure.of(
                 from,
                 from.heldBp(),
-                reports.isPresent() ? Ranking.NONE : inFinalOrder(to),
+                reports.isPresent() ? Ranking.NONE : to,
                 () -> Optional.of(keeps + reports.orElseGet(() -> whyStay(from, awaited))));
-    }
-
-    /** With one answer, a few errors decide between equal targets, because no partial move corrects the choice later. */
-    private Ranking inFinalOrder(Ranking groups) {
-        return situation.oneAnswer() ? groups.lastInGroup(Target::anySignOfErrors) : groups;
     }
 
     /** Whether it is an edge, and no other target works. */
@@ -298,7 +294,16 @@ record Failovers(Situation situation, RegionId region, Planner.Refused refused) 
     boolean sorryPageDue(Target page, Verdict failing) {
         return page.sorryPage()
                 && failsNearlyAlways(failing)
-                && situation.reached(failing.downSince().plus(page.spec().sorryAfter()));
+                && situation.reached(outageBegan(failing).plus(page.spec().sorryAfter()));
+    }
+
+    /** Verdicts begin anew after a time without a quorum. The outage does not, unless a probe has passed. */
+    private Instant outageBegan(Verdict failing) {
+        Instant stored = situation.targetStates().since(failing);
+        boolean continues = stored.isBefore(failing.downSince())
+                && failing.evidence().window().allFailed()
+                && situation.probed(region).noneMatch(target -> target.is(Verdict.State.UNKNOWN));
+        return continues ? stored : failing.downSince();
     }
 
     /** A target may be UNHEALTHY while it still answers many requests. A few probes may hide that, so they count only for a new, complete outage. */

@@ -61,8 +61,8 @@ final class Goals {
 
     /** The goal within these rules, without the targets that get no users for now. */
     GoalShares reachable(List<SafetyRuleSpec> rules) {
-        return !rules.isEmpty() || situation.allTargets().stream().anyMatch(Goals::keepsShare)
-                ? GoalShares.of(situation, base(Refused.NOTHING), Goals::keepsShare, rules)
+        return !rules.isEmpty() || situation.allTargets().stream().anyMatch(this::keepsShare)
+                ? GoalShares.of(situation, base(Refused.NOTHING), this::keepsShare, rules)
                 : shares();
     }
 
@@ -94,16 +94,28 @@ final class Goals {
     }
 
     /**
-     * The largest share of a target that has just come back. A return has proven only the configured share. So while another
-     * failure would be a relapse, it gets the users of targets that are out in steps, too.
+     * The largest share of a target while others are away. A return proves only the configured share, so its steps go on for their users.
+     * Each may double the share, unless another failure would be a relapse.
      */
     private int trustedBp(Target to) {
-        if (situation.targetStates().allIn()
-                || situation.oneAnswer()
-                || !to.remembered().relapses().justBack(failback, situation.now())) {
+        boolean justBack = to.remembered().relapses().justBack(failback, situation.now());
+        if (situation.targetStates().allIn() || situation.oneAnswer() || !(justBack || followsSteps(to))) {
             return Shares.WHOLE;
         }
-        return Math.max(to.configuredBp(), to.heldBp() + (pauses() ? 0 : failback.stepMaxBp()));
+        int step = Math.max(failback.stepMaxBp(), justBack ? 0 : to.heldBp());
+        return Math.max(to.configuredBp(), to.heldBp() + (pauses() ? 0 : step));
+    }
+
+    /** A return without a fault is not remembered once it is complete. The last change tells whether a step was just taken. */
+    private boolean followsSteps(Target to) {
+        return situation
+                        .changed()
+                        .filter(last -> last.move() == Move.RETURN || last.move() == Move.REBALANCE)
+                        .filter(last -> !situation.reached(
+                                last.at().plus(failback.stepEvery().multipliedBy(2))))
+                        .isPresent()
+                && to.others().anyMatch(other -> other.weight() > 0 && !other.in() && !other.ending())
+                && !situation.anyStandsIn(to.region());
     }
 
     /** Whether a target is away, and the last change is more recent than the pause between steps. */
@@ -119,7 +131,7 @@ final class Goals {
      * Whether a target keeps its share for now: it works but gets no more users, or it fails and its failover waits. The others
      * divide the rest by weight.
      */
-    private static boolean keepsShare(Target target) {
+    private boolean keepsShare(Target target) {
         if (target.leaving()) {
             return !target.drained()
                     && target.heldBp() > 0
@@ -128,8 +140,14 @@ final class Goals {
                             .isPresent();
         }
         return stoppedByRule(target)
-                || (target.heldBp() < target.configuredBp()
-                        && (target.in() ? passedOver(target) : !target.returns().expected()));
+                || (target.in()
+                        ? passedOver(target) && !hasSurplus(target)
+                        : target.heldBp() < target.configuredBp()
+                                && !target.returns().expected());
+    }
+
+    private boolean hasSurplus(Target target) {
+        return target.heldBp() >= target.configuredBp() && target.heldBp() > target.shareIn(shares().plan());
     }
 
     /** Whether a custom rule leaves no room for the next step of its return, while users wait on an origin or a standby. */
@@ -145,7 +163,7 @@ final class Goals {
     /** Whether a target in use cannot take the users of an origin or a standby, and all others have their own shares and can take more. */
     private static boolean passedOver(Target target) {
         Situation situation = target.situation();
-        if (!situation.anyStandsIn(target.region())) {
+        if (target.weight() == 0 || !situation.anyStandsIn(target.region())) {
             return false;
         }
         List<Target> others = target.others()
@@ -159,9 +177,13 @@ final class Goals {
                         && other.returns().limitByHealthBp() > 0
                         && !other.showsErrors()
                         && other.canEmptyOrigins());
-        return (!target.healthy()
-                        || SignalGate.limitUnknown(target)
-                        || situation.limits().full(target))
+        // See worseForDisplaced.
+        boolean aloneWithErrors = anyAway(target)
+                && TargetComparison.hasErrors(target.verdict())
+                && others.stream().noneMatch(other -> TargetComparison.hasErrors(other.verdict()));
+        boolean full =
+                target.heldBp() < target.configuredBp() && situation.limits().full(target);
+        return (!target.healthy() || aloneWithErrors || SignalGate.limitUnknown(target) || full)
                 && !others.isEmpty()
                 && others.stream().allMatch(other -> other.heldBp() >= other.configuredBp() && takes.test(other));
     }
@@ -182,7 +204,7 @@ final class Goals {
     }
 
     private int mayGainIfHealthy(Target to) {
-        if (signal(to).isPresent() || NewOutage.missingProof(to).isPresent()) {
+        if (whyNoGain(to).isPresent() || NewOutage.missingProof(to).isPresent()) {
             return 0;
         }
         if (to.weight() == 0) {
@@ -195,19 +217,23 @@ final class Goals {
         return SignalGate.errors(to).isPresent() ? Math.min(most, to.heldBp() + strandedBp(to)) : most;
     }
 
+    /** Whether users have left a target with a weight in this one's region. */
+    private static boolean anyAway(Target near) {
+        return near.situation().probed(near.region()).anyMatch(one -> one.weight() > 0 && !one.in());
+    }
+
     /** Whether users are away from a target, and this one has more errors than one that would give it users. */
     private boolean worseForDisplaced(Target to) {
-        List<Target> all = situation.probed(to.region()).toList();
-        return all.stream().anyMatch(left -> left.weight() > 0 && !left.in())
-                && all.stream()
+        return anyAway(to)
+                && to.others()
                         .anyMatch(from -> from.usable()
                                 && TargetComparison.hasMoreErrors(to.verdict(), from.verdict())
                                 && from.heldBp() > from.shareIn(shares().plan()));
     }
 
-    /** Why signals keep a target in use from getting more users. */
-    Optional<String> signal(Target to) {
-        return SignalGate.holds(to).filter(why -> strandedBp(to) == 0);
+    /** Why signals or one network keep a target in use from getting more users. */
+    Optional<String> whyNoGain(Target to) {
+        return SignalGate.holds(to).filter(why -> strandedBp(to) == 0).or(to.returns()::networkFault);
     }
 
     /**
@@ -216,8 +242,7 @@ final class Goals {
      * has just left them on an origin: their load there may cause these errors, as in a drill that the same signal stopped.
      */
     private int strandedBp(Target to) {
-        if (SignalGate.limitUnknown(to)
-                || situation.probed(to.region()).anyMatch(other -> other.weight() > 0 && !other.in())) {
+        if (SignalGate.limitUnknown(to) || anyAway(to)) {
             return 0;
         }
         return situation

@@ -33,7 +33,7 @@ public final class NextMove {
             if (target.is(Verdict.State.UNKNOWN)) {
                 next.add(target.verdict().since(), ReturnConditions.GAP_MAX);
             }
-            if (!target.in() && target.usable()) {
+            if (target.usable() && (!target.in() || target.downIn().isPresent())) {
                 next.add(target.returns().networkWaitEnds(), Duration.ZERO);
             }
             target.returns().awaitsProbesUntil().ifPresent(until -> next.add(until, Duration.ZERO));

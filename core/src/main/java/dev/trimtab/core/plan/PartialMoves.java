@@ -80,11 +80,14 @@ record PartialMoves(Situation situation, RegionId region, Planner.Refused refuse
 
     /** Why users do not go to a target that looks better. */
     private Optional<String> doubt(Target from, Target to) {
-        if (from.slowEdge()
-                && !to.in()
-                && !to.reducedForLatency()
-                && situation.frozen(Intervention.Freeze.Scope.RETURNS)) {
-            return Optional.of("it is only slow, and a freeze holds the return to " + to);
+        if (from.slowEdge() && !to.in() && !to.reducedForLatency()) {
+            if (situation.frozen(Intervention.Freeze.Scope.RETURNS)) {
+                return Optional.of("it is only slow, and a freeze holds the return to " + to);
+            }
+            if (to.remembered().afterFault()
+                    && (to.returns().asksFirst() || !to.returns().open())) {
+                return Optional.of("it is only slow, and failback.mode holds the return to " + to);
+            }
         }
         Evidence there = to.verdict().evidence();
         boolean moreErrors = to.in()
@@ -171,7 +174,9 @@ record PartialMoves(Situation situation, RegionId region, Planner.Refused refuse
         return ending.endOfContract() + ", but "
                 + targets()
                         .filter(to -> alternative(ending, to) && to.outlasts(ending))
-                        .flatMap(to -> SignalGate.holds(to).stream())
+                        .flatMap(to -> SignalGate.holds(to)
+                                .or(() -> to.returns().networkFault().map(why -> to + " must wait because " + why))
+                                .stream())
                         .findFirst()
                         .or(this::othersComeFirst)
                         .orElse("no CDN that ends later is healthy and ready for users");
@@ -187,7 +192,7 @@ record PartialMoves(Situation situation, RegionId region, Planner.Refused refuse
                         || to.returns().mayGainEarly())
                 && to.returns().clean()
                 && situation.reached(to.returns().probedEnoughAt())
-                && SignalGate.holds(to).isEmpty();
+                && to.returns().doubt().isEmpty();
         return to.outlasts(ending) && ((ready && othersComeFirst().isEmpty()) || ending.lastDayBegun());
     }
 

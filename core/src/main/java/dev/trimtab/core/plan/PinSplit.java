@@ -69,6 +69,6 @@ record PinSplit(Situation given, Situation situation) {
                 plan = moves.regions().contains(region) ? plan : plan.with(region, split);
             }
         }
-        return new Proposal(moves.why(), Optional.of(base), plan, moves.begins(), moves.early());
+        return new Proposal(moves.why(), Optional.of(base), plan, moves.begins(), moves.paused());
     }
 }

@@ -1,5 +1,6 @@
 package dev.trimtab.core.plan;
 
+import dev.trimtab.core.intervention.Intervention;
 import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.name.Shares;
@@ -86,9 +87,9 @@ public final class Planner {
      * @param base the shares before the moves, without CDNs that are no longer targets
      * @param plan the shares after them
      * @param begins whether a return begins that an operator may want to approve
-     * @param early regions in which the next part of a limited move should wait, so that few writes are needed
+     * @param paused regions in which the next part of a limited move should wait, so that few writes are needed
      */
-    public record Proposal(Why why, Optional<Plan> base, Plan plan, boolean begins, Set<RegionId> early) {
+    public record Proposal(Why why, Optional<Plan> base, Plan plan, boolean begins, Set<RegionId> paused) {
         /** Empty when no share changes. Where a provider holds one answer and some users leave, all go to the same target. */
         static Optional<Proposal> of(Situation situation, Why why, Plan base, Plan moved, boolean begins) {
             TreeMap<RegionId, Shares> shares = new TreeMap<>(moved.shares());
@@ -106,13 +107,13 @@ public final class Planner {
                     : Optional.of(new Proposal(why, Optional.of(base), plan, begins, Set.of()));
         }
 
-        Proposal withEarly(Set<RegionId> regions) {
+        Proposal withPaused(Set<RegionId> regions) {
             return new Proposal(why, base, plan, begins, regions);
         }
 
         /** The same moves in one region only. */
         public Proposal in(RegionId region) {
-            return new Proposal(why, base, base.orElseThrow().with(region, plan.in(region)), begins, early);
+            return new Proposal(why, base, base.orElseThrow().with(region, plan.in(region)), begins, paused);
         }
 
         /** Only the users who leave or reach one CDN there. */
@@ -126,7 +127,7 @@ public final class Planner {
             shares.merge(cdn, gain, Integer::sum);
             Shares.apportion(Math.abs(gain), others)
                     .forEach((other, bp) -> shares.merge(other, gain > 0 ? -bp : bp, Integer::sum));
-            return new Proposal(why, base, base.orElseThrow().with(region, new Shares(shares)), begins, early);
+            return new Proposal(why, base, base.orElseThrow().with(region, new Shares(shares)), begins, paused);
         }
 
         public List<CdnId> gaining(RegionId region) {
@@ -178,7 +179,7 @@ public final class Planner {
         if ((why == Why.FIRST) != situation.current().isEmpty()) {
             return Optional.empty();
         }
-        if (CAN_WAIT.contains(why) && removed.haveUsers() && removed.delay(base())) {
+        if (CAN_WAIT.contains(why) && removed.haveUsers() && removed.delay(why, base())) {
             return Optional.empty();
         }
         Optional<Proposal> proposed = switch (why) {
@@ -298,22 +299,18 @@ public final class Planner {
     private Optional<Proposal> operators(Refused refused) {
         Optional<Proposal> drained = leave(Why.OPERATOR, refused);
         Plan base = goals.base(refused);
-        TreeMap<RegionId, Shares> shares =
-                new TreeMap<>(drained.map(Proposal::plan).orElse(base).shares());
+        Plan plan = drained.map(Proposal::plan).orElse(base);
         for (RegionId region : situation.regions()) {
-            situation
-                    .pin(region)
-                    .filter(pin -> !refused.regions().contains(region))
-                    .ifPresent(pin -> shares.put(region, pin.shares()));
+            Optional<Shares> pinned = situation.pin(region).map(Intervention.Pin::shares);
+            if (pinned.isPresent() && !refused.regions().contains(region)) {
+                plan = plan.with(region, pinned.get());
+                // A pin that leaves out a removed CDN moves its users itself.
+                if (situation.removed(pinned.get()).isEmpty()) {
+                    base = base.with(region, situation.published().in(region));
+                }
+            }
         }
-        Plan plan = new Plan(base.name(), shares);
-        // A pin may ask for exactly what users of a removed CDN get with any write.
-        boolean pinMovesThem = plan.sameSharesAs(base)
-                && refused.equals(Refused.NOTHING)
-                && situation.regions().stream()
-                        .anyMatch(region ->
-                                situation.pinned(region) && !removed.in(region).isEmpty());
-        return Proposal.of(situation, Why.OPERATOR, pinMovesThem ? situation.published() : base, plan, false)
-                .map(moves -> moves.withEarly(drained.map(Proposal::early).orElse(Set.of())));
+        return Proposal.of(situation, Why.OPERATOR, base, plan, false)
+                .map(moves -> moves.withPaused(drained.map(Proposal::paused).orElse(Set.of())));
     }
 }

@@ -214,7 +214,7 @@ record Rebalancing(Situation situation, CapacityLimits limits, Goals goals, BiCo
                 .flatMap(situation::targets)
                 .filter(to -> to.in() && to.usable() && to.shareIn(next) <= to.heldBp())
                 .forEach(to -> (to.healthy()
-                                ? goals.signal(to)
+                                ? goals.whyNoGain(to)
                                         .or(() -> pause(to).filter(any -> !returning()))
                                         .or(() -> NewOutage.missingProof(to))
                                 : Optional.of("it is degraded: " + to.verdict().reason()))

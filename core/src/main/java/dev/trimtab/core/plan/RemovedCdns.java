@@ -37,7 +37,7 @@ record RemovedCdns(Situation situation, CapacityLimits limits, BiConsumer<Region
         return situation.regions().stream().anyMatch(region -> !in(region).isEmpty());
     }
 
-    List<CdnId> in(RegionId region) {
+    private List<CdnId> in(RegionId region) {
         return situation.removed(situation.current().orElseThrow().in(region));
     }
 
@@ -141,8 +141,24 @@ record RemovedCdns(Situation situation, CapacityLimits limits, BiConsumer<Region
      *
      * @param without see {@link #emptied}
      */
-    boolean delay(Plan without) {
-        return lastThatWork(without) || lackCapacity(without);
+    boolean delay(Why why, Plan without) {
+        // A rebalancing is their own move. Only there do the safety rules see their cache misses.
+        return lastThatWork(without) || lackCapacity(without) || (why != Why.REBALANCE && awaitOrigin(without));
+    }
+
+    private boolean awaitOrigin(Plan without) {
+        boolean waits = !missesFit(without);
+        if (waits) {
+            situation
+                    .regions()
+                    .forEach(region ->
+                            noteWait(region, "until the origin can carry the cache misses, or a pin moves its users"));
+        }
+        return waits;
+    }
+
+    private boolean missesFit(Plan without) {
+        return limits.fit(situation.published(), without, situation.use()).part() == 1;
     }
 
     private boolean lastThatWork(Plan without) {
@@ -185,24 +201,21 @@ record RemovedCdns(Situation situation, CapacityLimits limits, BiConsumer<Region
 
     /** A write for these users alone. It waits until the targets have been probed and have capacity. */
     Optional<Proposal> leave(Plan without) {
+        boolean roomMayGrow =
+                situation.probedInAllRegions().anyMatch(to -> !to.healthy() || !to.rested() || to.drained());
         if (awaitVerdict()
                 || lackCapacity(without)
-                || situation.regions().stream().anyMatch(region -> leavesUnserved(without, region))) {
+                || situation.regions().stream().anyMatch(region -> leavesUnserved(without, region))
+                || (roomMayGrow && awaitOrigin(without))) {
             return Optional.empty();
         }
-        Plan same = situation.published();
-        boolean missesFit = limits.fit(same, without, situation.use()).part() == 1;
-        if (!missesFit
-                && situation.probedInAllRegions().anyMatch(to -> !to.healthy() || !to.rested() || to.drained())) {
-            situation.regions().forEach(region -> noteWait(region, "until the origin can carry the cache misses"));
-            return Optional.empty();
-        }
-        String atOnce =
-                missesFit ? "" : ", so all its users leave at once: with weight 0, they would leave as limits allow";
+        String atOnce = missesFit(without)
+                ? ""
+                : ", so all its users leave at once: with weight 0, they would leave as limits allow";
         for (RegionId region : situation.regions()) {
             in(region).forEach(cdn -> notes.accept(region, cdn + " is no longer a target" + atOnce));
         }
-        return Proposal.of(situation, Why.REBALANCE, same, without, false);
+        return Proposal.of(situation, Why.REBALANCE, situation.published(), without, false);
     }
 
     /** A region without any reports does not delay the others. */

@@ -161,24 +161,30 @@ final class ReturnConditions {
         return start.plus(Collections.min(List.of(window, failback.stepEvery())));
     }
 
-    /** Why users do not return although the verdict would allow it. */
+    /** Why users who can wait do not go there, although the verdict would allow it. */
     Optional<String> doubt() {
+        return networkFault().or(() -> SignalGate.holds(target));
+    }
+
+    Optional<String> networkFault() {
         return stillDownIn()
                 .map(network -> "it is down in network " + network + " (until "
-                        + networkWaitEnds().truncatedTo(ChronoUnit.SECONDS) + " at the latest)")
-                .or(() -> SignalGate.holds(target));
+                        + networkWaitEnds().truncatedTo(ChronoUnit.SECONDS) + " at the latest)");
     }
 
     /**
-     * A network in which the CDN is down for all agents, although it works elsewhere: a return would send these users
-     * to errors. The wait has an end, because the CDN may only block the agents. Users on an origin wait only if
-     * another edge can take them.
+     * A network in which the CDN is down for all agents, although it works elsewhere: a move would send these users
+     * to errors. The wait has an end, because the CDN may only block the agents.
      */
     private Optional<Network> stillDownIn() {
-        if (situation.reached(networkWaitEnds()) || (situation.originStandsIn(target.region()) && !anEdgeServesAll())) {
-            return Optional.empty();
-        }
-        return target.downIn();
+        return target.downIn().filter(any -> !situation.reached(networkWaitEnds()) && usersCanWait());
+    }
+
+    /** Users on a target without weight wait only for a return, and on an origin only if another edge can take them. */
+    private boolean usersCanWait() {
+        return target.in()
+                ? !situation.anyStandsIn(target.region())
+                : !situation.originStandsIn(target.region()) || anEdgeServesAll();
     }
 
     /** Whether an edge without a limit on its share may take users now, and works in every network. */
@@ -199,7 +205,7 @@ final class ReturnConditions {
         }
         Instant due = target.state() instanceof TargetState.Returning returning
                 ? returning.since()
-                : target.state().returnsAt().orElse(Instant.EPOCH);
+                : target.state().returnsAt().orElse(target.in() ? situation.now() : Instant.EPOCH);
         return target.verdict().votes().stream()
                 .filter(vote -> vote.state() == HealthState.UNHEALTHY)
                 .map(Vote::since)
@@ -359,7 +365,7 @@ final class ReturnConditions {
                 .slowness()
                 .filter(slow -> slow.beforeGapIn(verdict))
                 .isPresent();
-        boolean longUsable = (target.onlySlow() || !justReduced)
+        boolean longUsable = (target.slowWithoutErrors() || !justReduced)
                 && situation.reached(
                         workedBeforeGap
                                 ? probedEnoughAfter(verdict.sameUseSince())
@@ -403,7 +409,7 @@ final class ReturnConditions {
         boolean longClean = clean.filter(since -> situation.reached(since.plus(WORSE_AFTER)))
                 .isPresent();
         boolean longUsable = situation.reached(target.verdict().sameUseSince().plus(WORSE_AFTER));
-        return longClean || (longUsable && ((clean.isEmpty() && target.onlySlow()) || fewErrorsAfterOutage()));
+        return longClean || (longUsable && ((clean.isEmpty() && target.slowWithoutErrors()) || fewErrorsAfterOutage()));
     }
 
     private boolean fewErrorsAfterOutage() {

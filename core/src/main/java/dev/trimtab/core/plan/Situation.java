@@ -503,6 +503,11 @@ public record Situation(
         return allTargets().stream().filter(Target::avoided).map(Target::key).collect(Collectors.toSet());
     }
 
+    /** See {@link Target#failsWhereKnown}. */
+    public boolean failsWhereKnown(RegionId region, CdnId cdn) {
+        return target(region, cdn).failsWhereKnown();
+    }
+
     /** Whether a freeze holds this for the name. */
     boolean frozen(Intervention.Freeze.Scope scope) {
         return interventions.freezeOf(name.name(), scope).isPresent();

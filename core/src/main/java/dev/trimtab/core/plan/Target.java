@@ -159,13 +159,13 @@ record Target(Situation situation, RegionId region, CdnId cdn) {
         return evidence.freshTrimmed().exceeds(evidence.cleanLimit(), alpha);
     }
 
-    boolean onlySlow() {
+    boolean slowWithoutErrors() {
         return verdict().slowOnly() && !failsMoreThanNormal(CLEAN_ALPHA);
     }
 
     /** Whether it is only slow, or DEGRADED only for past errors or for requests that fail at every target. */
     boolean withoutErrors() {
-        return onlySlow()
+        return slowWithoutErrors()
                 || (usable()
                         && ((verdict().cause().isEmpty() && !failsMoreThanNormal(CLEAN_ALPHA))
                                 || TargetComparison.faultOver(verdict())));
@@ -173,7 +173,7 @@ record Target(Situation situation, RegionId region, CdnId cdn) {
 
     /** Whether it is an edge that is only slow, and whose contract continues. */
     boolean slowEdge() {
-        return edge() && !ending() && onlySlow();
+        return edge() && !ending() && slowWithoutErrors();
     }
 
     boolean reducedForLatency() {

@@ -30,6 +30,9 @@ public final class TargetComparison {
     /** Below this failure ratio, a CDN takes users who have no room elsewhere. */
     static final double FEW = 0.10;
 
+    /** From this failure ratio on, the last probes of all networks sometimes fail together. */
+    private static final double RUNS_BY_CHANCE = 0.15;
+
     /** From this failure ratio on, chance decides between UNHEALTHY and DEGRADED. One of three networks alone stays below it. */
     static final double MANY = 0.35;
 
@@ -82,7 +85,8 @@ public final class TargetComparison {
 
     /** Whether {@code to} is clearly better than {@code from}, and proven to work since {@code from} failed. */
     public static boolean clearlyBetter(Verdict from, Verdict to) {
-        return to.proof().covers(from.target().cdn()) && (looksBetter(from, to) || servesWhatFails(from, to));
+        return to.proof().covers(from.target().cdn())
+                && ((looksBetter(from, to) && !mayBeUnluckyRun(from, to)) || servesWhatFails(from, to));
     }
 
     /**
@@ -117,7 +121,29 @@ public final class TargetComparison {
                 && to.state() == Verdict.State.HEALTHY
                 && !taken.failingNetworks().isEmpty()
                 && taken.freshTrimmed().failed() == 0
-                && !errorsBegin(taken);
+                && !errorsBegin(taken)
+                && !mayBeUnluckyRun(from, to);
+    }
+
+    /**
+     * Whether the last failures may belong to an older partial fault that is no worse than the other target's fault in one network.
+     * If the fault has grown, the longer periods show it within a few probes.
+     */
+    private static boolean mayBeUnluckyRun(Verdict from, Verdict to) {
+        Evidence left = from.evidence();
+        Evidence taken = to.evidence();
+        return to.state() == Verdict.State.HEALTHY
+                && !taken.failingNetworks().isEmpty()
+                && failedEarlier(left, RUNS_BY_CHANCE)
+                && left.window().ratio() < taken.present().ratio() + GAIN_MIN
+                && left.present().ratio() < taken.present().ratio() + LARGE;
+    }
+
+    /** Whether at least this part of the window's probes failed before the present ones. */
+    private static boolean failedEarlier(Evidence evidence, double ratio) {
+        int earlier = evidence.window().probes() - evidence.present().probes();
+        return earlier >= LOOKS_MIN
+                && evidence.window().failed() - evidence.present().failed() >= ratio * earlier;
     }
 
     /** Whether {@code to} looks clearly better but is not proven to work yet. The next probes decide. */
@@ -265,14 +291,11 @@ public final class TargetComparison {
     /** Whether many requests fail, and did so before the present probes. Its verdict cannot tell: it begins anew with each run of errors. */
     static boolean intermittentForMinutes(Verdict target) {
         Evidence evidence = target.evidence();
-        ProbeCounts present = evidence.present();
-        int earlier = evidence.window().probes() - present.probes();
-        return earlier >= LOOKS_MIN
-                && evidence.window().failed() - present.failed() >= LARGE * earlier
+        return failedEarlier(evidence, LARGE)
                 && errorsGoOn(target)
                 && evidence.passedInARow() == 0
                 && !evidence.last().allFailed()
-                && !present.nearlyAllFailed();
+                && !evidence.present().nearlyAllFailed();
     }
 
     /** Whether a target fails more often than normal, if only in one network. */

@@ -43,7 +43,7 @@ final class CustomRule {
                     case Facts.Value.Known(long number) -> known(input, region, number);
                 })
                 .toList();
-        return results.stream().filter(RuleResult::holds).findFirst().orElse(results.getFirst());
+        return RuleResult.firstHold(results).orElse(results.getFirst());
     }
 
     private Facts.Value value(SafetyReview.Input input, Plan plan, RegionId region) {

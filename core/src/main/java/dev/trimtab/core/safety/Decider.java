@@ -178,7 +178,7 @@ public final class Decider {
         Plan next = allowed.map(Planner.Proposal::plan).or(asked::base).orElseThrow();
         return situation.regionsOf(one).stream()
                 .filter(region ->
-                        asked.regions().contains(region) && !asked.early().contains(region))
+                        asked.regions().contains(region) && !asked.paused().contains(region))
                 .anyMatch(region -> one instanceof Intervention.Drain drain
                         ? next.in(region).of(drain.cdn())
                                         > asked.plan().in(region).of(drain.cdn())
@@ -260,8 +260,8 @@ public final class Decider {
             tried.add(moves.plan());
             List<RuleResult> results = input.examine(moves);
             Optional<RuleResult> hold = RuleResult.firstHold(results);
-            if (hold.isEmpty() && !moves.early().isEmpty()) {
-                for (RegionId region : moves.early()) {
+            if (hold.isEmpty() && !moves.paused().isEmpty()) {
+                for (RegionId region : moves.paused()) {
                     refused = refused.with(region);
                 }
                 continue;

@@ -24,6 +24,7 @@ import java.util.TreeMap;
 final class HeldCommands {
     private final Decider.Input input;
     private final Situation situation;
+    private final Planner planner;
     private final SequencedMap<Intervention, Decision> heldInterventions = new LinkedHashMap<>();
 
     /**
@@ -35,14 +36,17 @@ final class HeldCommands {
     private HeldCommands(Decider.Input input) {
         this.input = input;
         this.situation = input.situation();
+        this.planner = new Planner(situation);
     }
 
     static Result of(Decider.Input input) {
         Situation situation = input.situation();
+        if (situation.current().isEmpty()
+                || !situation.interventions().changeSharesOf(situation.name().name())) {
+            return new Result(situation.interventions(), new LinkedHashMap<>());
+        }
         HeldCommands commands = new HeldCommands(input);
-        boolean any = situation.current().isPresent()
-                && situation.interventions().changeSharesOf(situation.name().name());
-        return new Result(any ? commands.inForce() : situation.interventions(), commands.heldInterventions);
+        return new Result(commands.inForce(), commands.heldInterventions);
     }
 
     private Interventions inForce() {
@@ -103,7 +107,7 @@ final class HeldCommands {
 
     private Optional<Decision> heldPin(Intervention.Pin pin, RegionId region, Shares from, Shares to) {
         // Users of removed CDNs in other regions go with the same write.
-        Plan before = new Planner(situation).base().with(region, from);
+        Plan before = planner.base().with(region, from);
         Plan asked = before.with(region, to);
         SafetyReview.Input review = input.review(Optional.of(before), asked, Move.OPERATOR);
         List<RuleResult> results = toNewFault(pin, region).map(List::of).orElseGet(() -> SafetyReview.examine(review));

@@ -8,7 +8,6 @@ import dev.trimtab.core.plan.Plan;
 import dev.trimtab.core.plan.Situation;
 import dev.trimtab.core.plan.TargetComparison;
 import dev.trimtab.core.plan.TargetState;
-import dev.trimtab.core.plan.TargetStates;
 import dev.trimtab.core.spec.CdnKind;
 import dev.trimtab.core.spec.NameSpec;
 import dev.trimtab.core.spec.TargetSpec;
@@ -58,7 +57,7 @@ public final class LastEdge {
     /**
      * Returns a refusal if the drain would leave the region without a working edge. An edge counts as failed if it was UNHEALTHY or
      * had many errors before the drain, and has not been seen to work since, or if it is far worse than the drained one.
-     * A drain in force is not judged again, because its operator may be working on the CDN.
+     * Without a verdict, those of the other regions count. A drain in force is not judged again, because its operator may be working on the CDN.
      */
     static Optional<RuleResult> against(Intervention.Drain drain, Situation situation, RegionId region) {
         NameSpec name = situation.name();
@@ -84,6 +83,8 @@ public final class LastEdge {
             Verdict verdict = situation.verdict(region, cdn);
             return verdict.state() != Verdict.State.ORIGIN_FAULT
                     && (situation.targetStates().failedBefore(verdict, drain)
+                            || (situation.failsWhereKnown(region, cdn)
+                                    && !situation.failsWhereKnown(region, drain.cdn()))
                             || (others.contains(cdn) && TargetComparison.farWorse(verdict, own)));
         };
         if (failed.test(drain.cdn())
@@ -117,15 +118,19 @@ public final class LastEdge {
 
     private static String unproven(List<CdnId> edges, Verdict drained, Situation situation) {
         return edges.stream()
-                .flatMap(cdn -> doubt(situation.verdict(drained.region(), cdn), drained, situation.targetStates())
-                        .map(why -> "; " + cdn + why)
-                        .stream())
+                .flatMap(
+                        cdn -> doubt(situation.verdict(drained.region(), cdn), drained, situation)
+                                .map(why -> "; " + cdn + why)
+                                .stream())
                 .collect(Collectors.joining());
     }
 
     /** Why an edge that is not UNHEALTHY counts as failed. */
-    private static Optional<String> doubt(Verdict verdict, Verdict drained, TargetStates states) {
-        return states.mayStillFail(verdict)
+    private static Optional<String> doubt(Verdict verdict, Verdict drained, Situation situation) {
+        if (situation.failsWhereKnown(verdict.region(), verdict.target().cdn())) {
+            return Optional.of(" has no verdict here, and is unhealthy wherever it has one");
+        }
+        return situation.targetStates().mayStillFail(verdict)
                 ? Optional.of(" has not been seen to work since it failed")
                 : Optional.of(" has many errors")
                         .filter(any ->

@@ -97,6 +97,27 @@ class ExcludedTargetsTest {
         assertThat(bench.because).contains("c is no longer a target, but keeps its share until another target works");
     }
 
+    @Test
+    void a_drain_elsewhere_takes_users_of_a_removed_cdn_to_dead_targets_only_with_an_override() {
+        publishAndRemoveC();
+        List.of(A, B, ORIGIN).forEach(cdn -> bench.says(EU, cdn, State.UNHEALTHY, 1));
+
+        drainInAfrica();
+        assertThat(bench.share(EU, C)).isEqualTo(5_000);
+
+        drainInAfrica("live-edge");
+        assertThat(bench.share(EU, C)).isZero();
+        assertThat(bench.share(AF, A)).isZero();
+    }
+
+    private void drainInAfrica(String... overrides) {
+        Intervention.Claim claim = new Intervention.Claim(
+                "operator", "maintenance", bench.now, bench.now.plusSeconds(3_600), new TreeSet<>(List.of(overrides)));
+        bench.interventions = new Interventions(
+                List.of(new Intervention.Drain("d1", A, new TreeSet<>(), new TreeSet<>(List.of(AF)), claim)));
+        bench.after(MOMENT);
+    }
+
     private void vetoOrigin() {
         bench.cdn(Specs.origin(ORIGIN)
                 .bypass(new CdnSpec.Bypass(

@@ -533,4 +533,37 @@ class DrainsTest {
                 end 53m
                 """)).containsEntry("b", 1_022);
     }
+
+    @Test
+    void without_a_quorum_no_drain_goes_to_a_cdn_that_is_dead_in_all_other_regions() {
+        assertThat(run("""
+                settings default scheduled=true
+                region de 40%
+                region default 60%
+                edge a weight=70
+                edge b weight=30
+                1m silent de-0,de-1
+                5m fail b 100% *
+                10m drain d a de until 60m
+                12m heard de-0,de-1
+                end 13m
+                """).refused().toString())
+                .contains("b has no verdict here, and is unhealthy wherever it has one");
+    }
+
+    @Test
+    void a_fault_in_other_regions_does_not_allow_a_drain_of_the_last_edge() {
+        assertThat(run("""
+                region default 50%
+                region de 50%
+                edge a weight=70
+                edge b weight=30
+                origin o
+                1m silent de-0,de-1
+                2m fail a 100% default
+                0s fail b 100% de
+                4m drain d a * until 30m
+                end 6m
+                """).refused()).hasSize(1);
+    }
 }

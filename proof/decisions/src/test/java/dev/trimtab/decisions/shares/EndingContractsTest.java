@@ -1,5 +1,6 @@
 package dev.trimtab.decisions.shares;
 
+import static dev.trimtab.decisions.shares.Runs.allShares;
 import static dev.trimtab.decisions.shares.Runs.lastShares;
 import static dev.trimtab.decisions.shares.Runs.run;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -280,5 +281,17 @@ class EndingContractsTest {
                 5m signal b 0%
                 end 10m
                 """)).isEqualTo(Map.of("a", 7692, "b", 2308));
+    }
+
+    @Test
+    void users_wait_while_the_replacement_is_down_in_one_network() {
+        assertThat(allShares("""
+                settings default scheduled=true
+                edge a weight=70
+                edge b weight=30
+                1m fail b 100% * only=network
+                15m ending a
+                end 30m
+                """)).hasSize(1);
     }
 }

@@ -268,4 +268,31 @@ class FailoversTest {
                 end 35m
                 """)).containsOnlyKeys("a");
     }
+
+    @Test
+    void a_returning_cdn_keeps_its_steps_if_another_one_can_take_the_users() {
+        assertThat(lastShares("""
+                settings default scheduled=true
+                edge a weight=40
+                edge b weight=40
+                edge c weight=20
+                1m fail a 100% *
+                3m fail a 0% *
+                24m10s fail b 100% *
+                end 25m
+                """)).isEqualTo(Map.of("a", 100, "c", 9_900));
+    }
+
+    @Test
+    void a_cdn_with_reported_errors_gets_no_users_that_a_clean_one_can_take() {
+        assertThat(lastShares("""
+                settings default scheduled=true
+                edge a weight=40
+                edge b weight=40
+                edge c weight=20
+                1m signal b 50%
+                5m fail a 100% *
+                end 6m
+                """)).isEqualTo(Map.of("b", 4_000, "c", 6_000));
+    }
 }

@@ -1,5 +1,6 @@
 package dev.trimtab.decisions.shares;
 
+import static dev.trimtab.decisions.shares.Runs.allShares;
 import static dev.trimtab.decisions.shares.Runs.lastShares;
 import static dev.trimtab.decisions.shares.Runs.lastSharesIn;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -294,5 +295,69 @@ class PartialFaultsTest {
                 1m slow a 800% *
                 end 4m
                 """).toString()).contains("10:06:45Z (pause between partial moves)");
+    }
+
+    @Test
+    void an_agent_that_sees_errors_first_still_warns_of_a_cdn_that_is_down_in_its_network() {
+        assertThat(allShares("""
+                edge a weight=50
+                edge b weight=50
+                1m fail a 100% * only=network
+                10m fail b 25% *
+                seed 3
+                end 20m
+                """)).hasSize(1);
+    }
+
+    @Test
+    void an_agent_with_older_errors_of_its_own_stays_muted() {
+        assertThat(lastShares("""
+                edge a weight=70
+                edge b weight=30
+                1m fail a 100% * only=network
+                1m fail b 45% * only=network
+                6m fail b 25% *
+                end 12m
+                """)).containsOnlyKeys("a");
+    }
+
+    @Test
+    void an_unlucky_run_sends_nobody_to_a_cdn_that_fails_more_in_one_network() {
+        assertThat(allShares("""
+                settings default scheduled=true
+                edge a weight=50
+                edge b weight=50
+                1m fail a 100% * only=network
+                10m fail b 25% *
+                seed 2
+                end 17m
+                """)).hasSize(1);
+    }
+
+    @Test
+    void users_leave_a_growing_fault_for_a_cdn_that_is_down_in_one_network() {
+        assertThat(lastShares("""
+                edge a weight=70
+                edge b weight=30
+                1m fail b 100% * only=network
+                1m fail a 15% *
+                8m fail a 60% *
+                seed 2
+                end 9m
+                """)).containsOnlyKeys("b");
+    }
+
+    @Test
+    void a_few_earlier_errors_do_not_delay_a_failover() {
+        assertThat(lastShares("""
+                settings default scheduled=true
+                edge a weight=70
+                edge b weight=30
+                1m fail b 100% * only=network
+                2m fail a 8% *
+                15m fail a 100% *
+                seed 4
+                end 15m10s
+                """)).containsOnlyKeys("b");
     }
 }

@@ -1,5 +1,6 @@
 package dev.trimtab.decisions.shares;
 
+import static dev.trimtab.decisions.shares.Runs.allShares;
 import static dev.trimtab.decisions.shares.Runs.lastShares;
 import static dev.trimtab.decisions.shares.Runs.lastSharesAt;
 import static dev.trimtab.decisions.shares.Runs.lastSharesIn;
@@ -378,5 +379,70 @@ class PinsTest {
                 10m pin v * b=100 until 2h
                 end 11m
                 """)).containsOnlyKeys("b");
+    }
+
+    @Test
+    void after_a_pin_users_wait_for_a_network_in_which_their_cdn_is_down() {
+        assertThat(run("""
+                settings default scheduled=true
+                edge a weight=70
+                edge b weight=30
+                1m fail a 100% * only=network
+                5m pin p * a=1,b=99 until 20m
+                end 45m
+                """).shares().getLast().t()).isBetween(41 * 60L, 42 * 60L);
+    }
+
+    @Test
+    void users_whom_a_pin_left_on_the_origin_do_not_wait_for_one_network() {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=30
+                edge c weight=20
+                origin o
+                1m pin p * o=70%,a=10%,b=10%,c=10% until 10m
+                3m fail a 100% * only=network
+                end 11m
+                """)).doesNotContainKey("o");
+    }
+
+    @Test
+    void a_clean_cdn_takes_the_users_on_the_origin_whom_one_with_errors_may_not_get() {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=30
+                edge c weight=20
+                origin d
+                1m pin p * d=80,b=10,c=10 until 10m
+                2m fail b 100% * only=network
+                2m fail a 100% *
+                end 11m
+                """)).isEqualTo(Map.of("b", 3_000, "c", 7_000));
+    }
+
+    @Test
+    void a_few_errors_cause_no_detour_from_the_origin_while_all_cdns_are_in_use() {
+        assertThat(allShares("""
+                edge a weight=90
+                edge b weight=10
+                origin d
+                1m pin p * d=80,a=10,b=10 until 6m
+                3m fail a 4% *
+                end 7m
+                """)).hasSize(3).last().isEqualTo(Map.of("a", 9_000, "b", 1_000));
+    }
+
+    @Test
+    void a_cdn_with_errors_gives_up_its_surplus_together_with_the_origin() {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=30
+                edge c weight=20
+                origin d
+                1m pin p * d=10,b=70,c=20 until 6m
+                2m fail a 100% *
+                3m fail b 8% *
+                end 7m
+                """)).isEqualTo(Map.of("b", 6_000, "c", 4_000));
     }
 }

@@ -173,4 +173,69 @@ class RemovedCdnsTest {
                 end 13m
                 """)).containsOnlyKeys("a");
     }
+
+    @Test
+    void no_return_takes_their_users_to_an_origin_that_cache_misses_would_overload() {
+        assertThat(allShares("""
+                settings fast
+                region default 85%
+                region de 15%
+                edge a weight=10 warm=95% cold=60%
+                edge b weight=default:90,de:10 capacity=60% warm=90% cold=60%
+                edge c weight=30 warm=90% cold=60%
+                origin o capacity=20%
+                1m fail b 100% de
+                3m18s fail b 0% de
+                3m44s fail c 100% de
+                5m28s remove a
+                end 10m
+                """)).noneMatch(shares -> shares.containsKey("o"));
+    }
+
+    @Test
+    void a_pin_elsewhere_does_not_take_their_users_to_a_dead_cdn() {
+        assertThat(run("""
+                region default 60%
+                region de 40%
+                edge a weight=70
+                edge b weight=30
+                1m fail b 100% default
+                5m remove a
+                6m pin p de b=100 until 40m
+                end 7m
+                """).refused().toString())
+                .contains("would move users of a removed CDN in region default to a failing target");
+    }
+
+    @Test
+    void a_drain_elsewhere_does_not_take_their_users_to_a_dead_cdn() {
+        assertThat(run("""
+                region default 60%
+                region de 40%
+                edge a weight=50
+                edge b weight=30
+                edge c weight=20
+                1m fail b 100% default
+                1m fail c 100% default
+                5m remove a
+                6m drain d c de until 40m
+                end 7m
+                """).refused().toString())
+                .contains("would move users of a removed CDN in region default to a failing target");
+    }
+
+    @Test
+    void a_drain_does_not_overload_the_others_with_their_users() {
+        assertThat(run("""
+                region default 50%
+                region fr 50%
+                edge a weight=30 capacity=30%
+                edge b weight=30 capacity=30%
+                edge c weight=40
+                origin o capacity=20%
+                3m remove c
+                6m drain d a fr until 8m
+                end 7m
+                """).refused().toString()).contains("the others lack the capacity for them");
+    }
 }

@@ -338,4 +338,21 @@ class ReturnsTest {
                 end 20m
                 """)).containsEntry("a", 100);
     }
+
+    @Test
+    void after_a_drain_the_steps_go_on_for_the_users_of_a_cdn_that_is_out() {
+        assertThat(allShares("""
+                settings default scheduled=true
+                edge a weight=80
+                edge b weight=15
+                edge c weight=5
+                1m drain d b * until 30m
+                20m fail a 100% *
+                25m fail a 0% *
+                42m fail a 100% *
+                end 1h
+                """))
+                .extracting(shares -> shares.get("b"))
+                .endsWith(100, 1_100, 1_500, 3_000, 6_000, 7_500);
+    }
 }

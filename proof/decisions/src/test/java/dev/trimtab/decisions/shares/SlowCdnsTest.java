@@ -31,24 +31,19 @@ class SlowCdnsTest {
                 """)).isEqualTo(Map.of("a", 600, "b", 600, "o", 8_800));
     }
 
-    @ParameterizedTest
-    @CsvSource({
-        "7m fail b 15% *, 12m fail b 0% *, 1000",
-        "30m slow b 400% *, 31m slow b 100% *, 1000",
-        "30m slow b 400% *, '', 7500"
-    })
-    void with_manual_failback_users_leave_only_while_a_slow_or_early_fault_lasts(String begin, String end, int share) {
+    @Test
+    void with_manual_failback_users_leave_only_while_an_early_fault_lasts() {
         assertThat(lastShares("""
                 settings default failback=manual
                 edge a weight=50
                 edge b weight=50
-                1m fail a 100%% *
-                3m fail a 0%% *
-                %s
-                %s
+                1m fail a 100% *
+                3m fail a 0% *
+                7m fail b 15% *
+                12m fail b 0% *
                 seed 2
                 end 45m
-                """.formatted(begin, end))).containsEntry("a", share);
+                """)).containsEntry("a", 1_000);
     }
 
     @Test
@@ -580,5 +575,64 @@ class SlowCdnsTest {
                 30m slow b 2000% *
                 end 32m
                 """)).containsEntry("a", 3_500);
+    }
+
+    @Test
+    void latency_brings_no_users_back_without_an_approval() {
+        assertThat(lastShares("""
+                edge a weight=70
+                edge b weight=30
+                settings default failback=manual scheduled=true
+                1m fail a 100% *
+                3m fail a 0% *
+                30m slow b 500% *
+                45m slow b 100% *
+                end 46m
+                """)).containsOnlyKeys("b");
+    }
+
+    @Test
+    void latency_brings_no_users_back_outside_the_window() {
+        assertThat(lastShares("""
+                edge a weight=70
+                edge b weight=30
+                settings default failback=window windowFrom=200 windowTo=260
+                1m fail a 100% *
+                3m fail a 0% *
+                30m slow b 500% *
+                50m slow b 100% *
+                end 51m
+                """)).containsOnlyKeys("b");
+    }
+
+    @Test
+    void a_returning_cdn_that_is_slightly_slow_gets_no_users_of_a_partial_fault() {
+        assertThat(lastShares("""
+                edge a weight=40
+                edge b weight=40
+                edge c weight=20
+                1m fail a 100% *
+                3m fail a 0% *
+                25m slow a 180% *
+                27m fail b 15% *
+                end 42m
+                """)).isEqualTo(Map.of("a", 100, "b", 2_000, "c", 7_900));
+    }
+
+    @Test
+    void errors_that_move_nobody_are_no_reason_to_fill_a_reserve_for_latency() {
+        assertThat(lastShares("""
+                region de 50%
+                region default 50%
+                edge a weight=50
+                edge b weight=default:50,de:0 capacity=32%
+                edge c weight=default:0,de:50
+                0m demand 90%
+                0m drain d b de until 1h
+                0m signal c 30%
+                1m fail a 12% de
+                15m slow a 500% default
+                end 22m
+                """)).isEqualTo(Map.of("a", 4_000, "b", 6_000));
     }
 }

@@ -303,4 +303,17 @@ class SorryPagesTest {
                 end 10m
                 """)).containsOnlyKeys("a");
     }
+
+    @Test
+    void a_time_without_a_quorum_does_not_restart_the_wait_for_the_page() {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50 capacity=70%
+                static s
+                1m fail a 100% *
+                1m30s silent default-0,default-1
+                9m heard default-0,default-1
+                end 10m
+                """)).isEqualTo(Map.of("b", 7_000, "s", 3_000));
+    }
 }
