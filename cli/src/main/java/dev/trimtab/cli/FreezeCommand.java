@@ -34,7 +34,7 @@ final class FreezeCommand extends InterventionCommand {
             paramLabel = "SCOPE",
             description = {
                 "everything (default): no automatic change.",
-                "returns: failovers continue, but users do not return to recovered targets.",
+                "returns: failovers continue; returns, new weights and overload relief stop.",
                 "drills: no drill starts, and a running drill ends."
             })
     Scope scope = Scope.EVERYTHING;

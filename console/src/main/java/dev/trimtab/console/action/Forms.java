@@ -128,7 +128,7 @@ public final class Forms {
                                         "What stops",
                                         List.of(
                                                 new Field.Option("everything", "Everything, even failovers"),
-                                                new Field.Option("returns", "Only returns"),
+                                                new Field.Option("returns", "Returns, new weights and overload relief"),
                                                 new Field.Option("drills", "Only drills")))
                                 .usually("everything"),
                         Field.of("name", "Only this name", WORD, OPTIONAL).hint("Empty for all names"),
