@@ -20,6 +20,30 @@ record Overloads(Situation situation, CapacityLimits limits) {
         if (limits.allow(plan) && situation.changedLately()) {
             return plan;
         }
+        Plan relieved = smallestRelief(refused, plan, recovered);
+        Refused withoutOrigins = refused;
+        for (Target to : gaining(plan, relieved)) {
+            if (!to.edge() && to.weight() == 0) {
+                withoutOrigins = withoutOrigins.with(to.region(), List.of(to.cdn()));
+            }
+        }
+        if (withoutOrigins.equals(refused)) {
+            return relieved;
+        }
+        // No region sends users to an origin if other regions can end the overload with faultless edges.
+        Plan toEdges = smallestRelief(withoutOrigins, plan, recovered);
+        boolean suffices = limits.excess(limits.exceeded(plan), toEdges) == 0
+                && gaining(plan, toEdges).stream().allMatch(to -> to.edge() && to.faultless());
+        return suffices ? toEdges : relieved;
+    }
+
+    private List<Target> gaining(Plan before, Plan after) {
+        return situation.allTargets().stream()
+                .filter(to -> to.shareIn(after) > to.shareIn(before))
+                .toList();
+    }
+
+    private Plan smallestRelief(Refused refused, Plan plan, Recovered recovered) {
         List<CapacityLimits.Limit> exceeded = limits.exceeded(plan);
         Refused full = refused.withFull(exceeded);
         Plan best = plan;

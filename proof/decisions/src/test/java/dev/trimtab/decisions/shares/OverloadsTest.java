@@ -1,5 +1,6 @@
 package dev.trimtab.decisions.shares;
 
+import static dev.trimtab.decisions.shares.Runs.allShares;
 import static dev.trimtab.decisions.shares.Runs.lastShares;
 import static dev.trimtab.decisions.shares.Runs.lastSharesIn;
 import static dev.trimtab.decisions.shares.Runs.run;
@@ -366,5 +367,21 @@ class OverloadsTest {
                 edge b weight=50 capacity=50%
                 end 1m
                 """)).isEqualTo(Map.of("a", 3_750, "b", 6_250));
+    }
+
+    @Test
+    void the_origin_gets_no_users_if_another_region_can_end_the_overload() {
+        assertThat(allShares("""
+                region default 50%
+                region us 50%
+                edge a weight=50
+                edge b weight=50
+                origin o
+                1m fail b 100% us
+                5m capacity a 65%
+                end 6m
+                """))
+                .noneMatch(shares -> shares.containsKey("o"))
+                .contains(Map.of("a", 2_983, "b", 7_017));
     }
 }
