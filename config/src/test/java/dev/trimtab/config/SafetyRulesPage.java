@@ -11,14 +11,14 @@ final class SafetyRulesPage {
 
             Trimtab writes a plan only if it passes all safety rules. If a rule blocks the plan, DNS stays as it is. The result
             names the first such rule in the order below, the reason with numbers, and what would lift the block.
-            `trimtab explain NAME` shows the result of every rule.
+            `trimtab explain NAME` shows all results.
 
-            An operator can override a rule for one drain or pin, with `--override-rule NAME`. Rules with *no* in the last column
+            `--override-rule NAME` overrides a rule for one drain or pin. Rules with *no* in the last column
             cannot be overridden. Automatic changes never override a rule.
 
             ## Built-in rules
 
-            These rules are always active.
+            All are active.
 
             | rule | blocks | lifted by | override |
             | --- | --- | --- | --- |

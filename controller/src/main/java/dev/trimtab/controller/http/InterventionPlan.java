@@ -72,8 +72,12 @@ record InterventionPlan(
         if (shown == null || !intervention.concerns(name)) {
             return false;
         }
+        // A CDN that is no longer a target may still have users.
         return !(intervention instanceof Intervention.Drain drain)
-                || shown.spec().target(drain.cdn()).isPresent();
+                || shown.spec().target(drain.cdn()).isPresent()
+                || shown.publication().stream()
+                        .flatMap(published -> published.plan().shares().values().stream())
+                        .anyMatch(shares -> shares.of(drain.cdn()) > 0);
     }
 
     private static boolean holdsBack(Intervention.Freeze freeze, RoundView round, SteeredName name, Decision unfrozen) {

@@ -106,6 +106,14 @@ class InterventionsApiIT extends AgainstRunningApi {
     }
 
     @Test
+    void a_drain_concerns_a_name_whose_users_are_still_on_the_removed_cdn() throws Exception {
+        api.view.set(Optional.of(Rounds.westRemoved()));
+        api.useRealEngine();
+        JsonNode plan = JSON.readTree(send("POST", "/v1/drains", DRAIN).body()).path("plan");
+        assertThat(plan.path("names").toString()).contains("an operator drains a CDN that is no longer a target");
+    }
+
+    @Test
     void without_a_leader_a_drain_waits() throws Exception {
         api.view.set(Optional.of(Rounds.follower()));
         JsonNode drain = JSON.readTree(send("POST", "/v1/drains", DRAIN).body());

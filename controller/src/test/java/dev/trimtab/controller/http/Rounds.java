@@ -116,6 +116,27 @@ public final class Rounds {
         return published(allHealthy(), shares(9_500, 500), shares(9_500, 500), List.of());
     }
 
+    /** West is no longer a target of the name, but still has half of its users. */
+    static RoundView westRemoved() {
+        RoundView round = allHealthy();
+        NameView seen = round.names().get(WWW);
+        NameView name = new NameView(
+                Specs.from(seen.spec())
+                        .targets(List.of(seen.spec().target(EAST).orElseThrow()))
+                        .build(),
+                seen.verdicts(),
+                seen.interventions(),
+                seen.targetStates(),
+                seen.decision(),
+                seen.lastMove(),
+                seen.publication(),
+                seen.syncStatuses(),
+                seen.division(),
+                seen.changes(),
+                seen.context());
+        return round.with(new TreeMap<>(Map.of(WWW, name)));
+    }
+
     /** Both CDNs have signals for requests and errors, with values by names such as {@code east-requests}. */
     public static RoundView withSignals(RoundView round, Map<String, Double> values, Reading otherwise) {
         Spec spec = Specs.from(round.spec())

@@ -33,8 +33,11 @@ record DepartureSteps(
     /** Smaller moves wait. */
     private static final int MOVE_MIN_BP = 100;
 
-    Optional<Proposal> propose(List<Users> leaving, Refused refused) {
+    Optional<Proposal> propose(List<Users> asked, Refused refused) {
         Plan base = goals.base(refused);
+        // In base, some of these users may have left already, to make room for those of a removed CDN.
+        List<Users> leaving =
+                asked.stream().map(users -> users.remainingIn(base)).toList();
         CapacityLimits room =
                 (why == Why.RELIEF ? forRelief(base, leaving, refused) : limits).and(refused.shortening());
         Allocation allocation = new Allocation(situation, room, base).with(use(leaving));

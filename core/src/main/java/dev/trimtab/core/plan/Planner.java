@@ -179,7 +179,7 @@ public final class Planner {
         if ((why == Why.FIRST) != situation.current().isEmpty()) {
             return Optional.empty();
         }
-        if (CAN_WAIT.contains(why) && removed.haveUsers() && removed.delay(why, base())) {
+        if (CAN_WAIT.contains(why) && removed.haveUsers() && removed.delay(why, goals.base(refused))) {
             return Optional.empty();
         }
         Optional<Proposal> proposed = switch (why) {
@@ -308,6 +308,9 @@ public final class Planner {
                 if (situation.removed(pinned.get()).isEmpty()) {
                     base = base.with(region, situation.published().in(region));
                 }
+            } else if (removed.drainedIn(region, refused)) {
+                note(region, "an operator drains a CDN that is no longer a target");
+                base = base.with(region, situation.published().in(region));
             }
         }
         return Proposal.of(situation, Why.OPERATOR, base, plan, false)

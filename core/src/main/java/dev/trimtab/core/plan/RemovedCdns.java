@@ -20,13 +20,13 @@ import java.util.function.Predicate;
  *
  * @param notes told why they stay or leave
  */
-record RemovedCdns(Situation situation, CapacityLimits limits, BiConsumer<RegionId, String> notes) {
+public record RemovedCdns(Situation situation, CapacityLimits limits, BiConsumer<RegionId, String> notes) {
     /** Where these users would go, or what they wait for besides capacity. */
     static Planner.Failover failover(Situation situation, RegionId region) {
         List<String> waits = new ArrayList<>();
         RemovedCdns removed = new RemovedCdns(
                 situation, situation.limits(), (where, text) -> waits.add(text + " in region " + where));
-        if (removed.lastThatWork(removed.emptied(Refused.NOTHING)) || removed.awaitVerdict()) {
+        if (removed.lackWorkingTargets(removed.emptied(Refused.NOTHING)) || removed.awaitVerdict()) {
             return new Planner.Failover(List.of(), Optional.of(waits.getFirst()));
         }
         return new Planner.Failover(
@@ -35,6 +35,14 @@ record RemovedCdns(Situation situation, CapacityLimits limits, BiConsumer<Region
 
     boolean haveUsers() {
         return situation.regions().stream().anyMatch(region -> !in(region).isEmpty());
+    }
+
+    /** Whether an operator drains a removed CDN that has users in this region. */
+    boolean drainedIn(RegionId region, Refused refused) {
+        return !situation.pinned(region)
+                && in(region).stream()
+                        .map(cdn -> situation.target(region, cdn))
+                        .anyMatch(from -> from.drained() && !refused.refuses(from));
     }
 
     private List<CdnId> in(RegionId region) {
@@ -56,7 +64,8 @@ record RemovedCdns(Situation situation, CapacityLimits limits, BiConsumer<Region
                 usersIn(current, refused).stream()
                         .map(users -> users.onlyTo(to -> !to.sorryPage() && !to.mayStillFail()))
                         .toList(),
-                full -> Overflow.insteadOf(full, refused, Recovered.ALLOWED));
+                // A drained target makes no room here: its drain would find nobody to move.
+                full -> full.drained() ? Ranking.NONE : Overflow.insteadOf(full, refused, Recovered.ALLOWED));
         Allocation allocation = new Allocation(situation, limits, withinRules.plan());
         List<Users> left = allocation.move(usersIn(withinRules.plan(), refused));
 
@@ -143,25 +152,39 @@ record RemovedCdns(Situation situation, CapacityLimits limits, BiConsumer<Region
      */
     boolean delay(Why why, Plan without) {
         // A rebalancing is their own move. Only there do the safety rules see their cache misses.
-        return lastThatWork(without) || lackCapacity(without) || (why != Why.REBALANCE && awaitOrigin(without));
+        return lackWorkingTargets(without) || lackRoom(without, why != Why.REBALANCE);
     }
 
-    private boolean awaitOrigin(Plan without) {
-        boolean waits = !missesFit(without);
-        if (waits) {
-            situation
-                    .regions()
-                    .forEach(region ->
-                            noteWait(region, "until the origin can carry the cache misses, or a pin moves its users"));
+    /**
+     * What the write of a drain or pin would do to these users; empty if they are served. Proposals start from shares without them, so
+     * safety rules do not see their move otherwise.
+     *
+     * @param pin whether the operator has chosen the shares, which may then exceed a capacity
+     */
+    public static Optional<String> harmOfCommand(Situation situation, Plan wanted, boolean pin) {
+        if (situation
+                .current()
+                .filter(plan -> plan.hasRemovedTargets(situation.name()))
+                .isEmpty()) {
+            return Optional.empty();
         }
-        return waits;
+        Plan published = situation.published();
+        String moves = "the same write would move users of a removed CDN";
+        return situation.allTargets().stream()
+                .filter(to -> !situation.pinned(to.region())
+                        && !situation.removed(published.in(to.region())).isEmpty())
+                .filter(to -> (to.sorryPage() || unfit(to)) && to.shareIn(wanted) > to.heldBp())
+                .findFirst()
+                .map(to -> moves + " in region " + to.region() + " to a failing target, a drained one or a sorry page")
+                .or(() -> Optional.of(moves + ", and the others lack the capacity for them")
+                        .filter(any -> !pin && situation.limits().overloads(published, wanted)));
     }
 
     private boolean missesFit(Plan without) {
         return limits.fit(situation.published(), without, situation.use()).part() == 1;
     }
 
-    private boolean lastThatWork(Plan without) {
+    private boolean lackWorkingTargets(Plan without) {
         Predicate<Target> mayWork = to ->
                 !to.sorryPage() && !to.verdict().state().fails() && !to.mayStillFail() && !hasErrorsDuringOutage(to);
         List<RegionId> regions = situation.regions().stream()
@@ -169,10 +192,23 @@ record RemovedCdns(Situation situation, CapacityLimits limits, BiConsumer<Region
                 .filter(region -> new Destinations(situation, region, Refused.NOTHING)
                                 .ranked(mayWork)
                                 .isEmpty()
-                        || leavesUnserved(without, region))
+                        || situation.targets(region).anyMatch(to -> unfit(to) && to.shareIn(without) > to.heldBp()))
                 .toList();
         regions.forEach(region -> noteWait(region, "until another target works"));
         return !regions.isEmpty();
+    }
+
+    /** Whether users are probably better off on the removed CDN. */
+    private static boolean unfit(Target to) {
+        // After a failover, a lower threshold applies: lasting errors fall below the usual one by chance.
+        boolean faultGoesOn = to.state().out().isPresent()
+                && to.failsPartly()
+                && to.verdict().evidence().window().ratio() >= TargetComparison.LARGE;
+        return to.unhealthy()
+                || to.mayStillFail()
+                || to.hasManyErrors()
+                || faultGoesOn
+                || (to.drained() && !to.lastResort());
     }
 
     /** Such a target may count as usable only because the one that is down is worse. The failover decides whether it gets users. */
@@ -182,31 +218,22 @@ record RemovedCdns(Situation situation, CapacityLimits limits, BiConsumer<Region
     }
 
     /** A sorry page does not count as room. */
-    private boolean lackCapacity(Plan without) {
-        boolean lack = limits.overloads(situation.published(), without)
+    private boolean lackRoom(Plan without, boolean countMisses) {
+        boolean full = limits.overloads(situation.published(), without)
                 || situation.allTargets().stream().anyMatch(to -> to.sorryPage() && to.shareIn(without) > to.heldBp());
-        if (lack) {
-            situation
-                    .regions()
-                    .forEach(region ->
-                            noteWait(region, "until the others have capacity for it, or a pin moves its users"));
+        if (!full && (!countMisses || missesFit(without))) {
+            return false;
         }
-        return lack;
+        String room = full ? "the others have capacity for it" : "the origin can carry the cache misses";
+        situation.regions().forEach(region -> noteWait(region, "until " + room + ", or a pin moves its users"));
+        return true;
     }
 
-    /** Whether some users would get a CDN that was last seen failing. */
-    private boolean leavesUnserved(Plan without, RegionId region) {
-        return situation.targets(region).anyMatch(to -> to.mayStillFail() && to.shareIn(without) > to.heldBp());
-    }
-
-    /** A write for these users alone. It waits until the targets have been probed and have capacity. */
+    /** A write for these users alone, once {@link #delay} allows it. It waits until the targets have been probed and have capacity. */
     Optional<Proposal> leave(Plan without) {
         boolean roomMayGrow =
                 situation.probedInAllRegions().anyMatch(to -> !to.healthy() || !to.rested() || to.drained());
-        if (awaitVerdict()
-                || lackCapacity(without)
-                || situation.regions().stream().anyMatch(region -> leavesUnserved(without, region))
-                || (roomMayGrow && awaitOrigin(without))) {
+        if (awaitVerdict() || lackRoom(without, roomMayGrow)) {
             return Optional.empty();
         }
         String atOnce = missesFit(without)

@@ -34,6 +34,11 @@ record Users(RegionId region, Optional<Target> from, int bp, Ranking to) {
         return new Users(region, from, Math.clamp(partBp, 0, bp), to);
     }
 
+    /** Without those whom a plan has taken off their target. */
+    Users remainingIn(Plan plan) {
+        return part(bp - (source().heldBp() - source().shareIn(plan)));
+    }
+
     Users onlyTo(Predicate<Target> allowed) {
         return toward(to.only(allowed));
     }

@@ -84,6 +84,9 @@ final class HeldCommands {
     private Optional<Decision> held(Intervention one, RegionId region, Interventions older) {
         Plan current = situation.published();
         if (one instanceof Intervention.Drain drain && current.in(region).of(drain.cdn()) > 0) {
+            if (situation.name().target(drain.cdn()).isEmpty()) {
+                return heldDrainOfRemovedCdn();
+            }
             return LastEdge.against(drain, situation.with(older), region)
                     .flatMap(hold -> refused(situation.withoutRemovedRegions(), List.of(hold)));
         }
@@ -92,6 +95,13 @@ final class HeldCommands {
             return heldPin(pin, region, present, pin.shares()).or(() -> heldAsOneAnswer(pin, region, present));
         }
         return Optional.empty();
+    }
+
+    /** All its users leave in one write, so the drain is judged as a whole. */
+    private Optional<Decision> heldDrainOfRemovedCdn() {
+        Plan asked = planner.base();
+        return refused(
+                asked, SafetyReview.examine(input.review(Optional.of(situation.published()), asked, Move.OPERATOR)));
     }
 
     /** A provider with one answer gives all its users to the largest share of a pin. The rules must allow that, too. */

@@ -8,7 +8,7 @@ import dev.trimtab.core.name.Shares;
 import dev.trimtab.core.plan.CapacityLimits;
 import dev.trimtab.core.plan.Move;
 import dev.trimtab.core.plan.Plan;
-import dev.trimtab.core.plan.Situation;
+import dev.trimtab.core.plan.RemovedCdns;
 import dev.trimtab.core.spec.CdnKind;
 import dev.trimtab.core.spec.NameSpec;
 import dev.trimtab.core.spec.Spec;
@@ -65,8 +65,8 @@ public final class TargetRules {
     /** Keeps the share of the last usable edge in a region. */
     public static final SafetyRule LIVE_EDGE = new SafetyRule(
             Intervention.Drain.LIVE_EDGE,
-            "a plan removing a region's last usable edge, or a command stranding a removed CDN's users. Also an unpublished pin that gives"
-                    + " more users to a target that has failed since: only its recovery or a new pin lifts this",
+            "a plan removing a region's last usable edge, or a command sending a removed CDN's users to unusable targets (drains: also full ones)."
+                    + " Also an unpublished pin giving more users to a target that has failed since: only its recovery or a new pin lifts this",
             "another healthy edge",
             TargetRules::liveEdge);
 
@@ -236,45 +236,17 @@ public final class TargetRules {
                 return LIVE_EDGE.holds("region " + region + " would have " + after + " usable edges, has " + before
                         + ", needs " + EDGES_MIN);
             }
-            if (input.move() == Move.OPERATOR && strandsUsersOfRemovedCdn(input, region)) {
-                return LIVE_EDGE.holds(
-                        "the same write would move users of a removed CDN in region " + region
-                                + " to a failing target or a sorry page",
-                        "a working target there, or configuring that CDN again");
-            }
             fewest = Math.min(fewest, after);
         }
-        if (drainOverloadsForRemovedCdn(input)) {
-            return LIVE_EDGE.holds(
-                    "the same write would move the users of a removed CDN, and the others lack the capacity for them",
-                    "more capacity, or configuring that CDN again");
+        if (input.move() == Move.OPERATOR) {
+            boolean pin = input.changedRegions().stream().anyMatch(input.situation()::pinned);
+            Optional<String> harm = RemovedCdns.harmOfCommand(input.situation(), input.wanted(), pin);
+            if (harm.isPresent()) {
+                return LIVE_EDGE.holds(
+                        harm.get(), "working targets with enough capacity, or configuring that CDN again");
+            }
         }
         return LIVE_EDGE.allows("every region keeps at least " + fewest + " usable edges, needs " + EDGES_MIN);
-    }
-
-    /** Those users go with every write, so proposals start from shares without them. Only the published shares show their move. */
-    private static boolean strandsUsersOfRemovedCdn(SafetyReview.Input input, RegionId region) {
-        Situation situation = input.situation();
-        return situation
-                .current()
-                .map(published -> published.in(region))
-                .filter(held -> !situation.removed(held).isEmpty() && !situation.pinned(region))
-                .filter(held -> situation.servingNothing().stream()
-                        .anyMatch(to -> to.region().equals(region)
-                                && input.wanted().in(region).of(to.cdn()) > held.of(to.cdn())))
-                .isPresent();
-    }
-
-    /** A pin may exceed a capacity: its operator chooses the shares. */
-    private static boolean drainOverloadsForRemovedCdn(SafetyReview.Input input) {
-        Situation situation = input.situation();
-        return input.move() == Move.OPERATOR
-                && situation
-                        .current()
-                        .filter(plan -> plan.hasRemovedTargets(input.name()))
-                        .isPresent()
-                && input.changedRegions().stream().noneMatch(situation::pinned)
-                && situation.limits().overloads(situation.published(), input.wanted());
     }
 
     /** How many usable edges have share in a region. */

@@ -238,4 +238,97 @@ class RemovedCdnsTest {
                 end 7m
                 """).refused().toString()).contains("the others lack the capacity for them");
     }
+
+    @Test
+    void a_drain_of_a_removed_cdn_moves_its_users_during_a_freeze() {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=30
+                edge c weight=20
+                1m freeze f everything until 1h
+                2m remove c
+                3m drain d c * until 1h
+                end 4m
+                """)).isEqualTo(Map.of("a", 6_250, "b", 3_750));
+    }
+
+    @Test
+    void a_drain_of_a_removed_cdn_is_refused_if_its_users_fit_nowhere() {
+        assertThat(run("""
+                edge a weight=50 capacity=30%
+                edge b weight=50 capacity=50%
+                edge c weight=50
+                2m remove c
+                3m drain d c * until 1h
+                end 4m
+                """).refused().toString()).contains("the others lack the capacity");
+    }
+
+    @Test
+    void a_drain_of_a_removed_cdn_sends_nobody_to_a_drained_one() {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge c weight=50
+                1m drain e a * until 1h
+                3m remove c
+                4m drain d c * until 1h
+                end 5m
+                """)).containsOnlyKeys("c");
+    }
+
+    @Test
+    void neither_a_removal_nor_a_drain_sends_their_users_to_many_errors() {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge c weight=50
+                1m fail a 40% *
+                6m remove c
+                7m drain d c * until 1h
+                end 9m
+                """)).containsOnlyKeys("c");
+    }
+
+    @Test
+    void users_who_make_room_for_them_do_not_leave_a_second_time_for_errors() {
+        assertThat(allShares("""
+                region default 50%
+                region us 50%
+                edge a weight=50
+                edge b weight=30 capacity=55%
+                edge c weight=20
+                1m fail a 100% us
+                2m freeze f everything until 10m
+                2m fail b 25% default
+                4m remove c
+                end 12m
+                """)).contains(Map.of("a", 9_900, "b", 100));
+    }
+
+    @Test
+    void a_drain_is_refused_even_if_its_users_would_make_room_for_them() {
+        assertThat(run("""
+                region default 50%
+                region us 50%
+                edge a weight=50
+                edge b weight=30 capacity=45%
+                edge c weight=20
+                1m fail a 100% us
+                4m remove c
+                5m drain d b default until 1h
+                end 6m
+                """).refused().toString()).contains("the others lack the capacity");
+    }
+
+    @Test
+    void lucky_probes_do_not_send_their_users_to_a_cdn_whose_errors_go_on() {
+        assertThat(lastShares("""
+                region default 50%
+                region us 50%
+                edge a weight=50
+                edge c weight=50
+                1m fail a 40% us
+                6m remove c
+                end 15m
+                """)).containsOnlyKeys("c");
+    }
 }
