@@ -241,7 +241,7 @@ final class FaultyAgents {
 
     /**
      * Whether one CDN is down here, and all other failing targets answer most requests and have errors there, too. The agent was then
-     * only the first to see those errors. While it is muted, nobody knows that the CDN is down in its network.
+     * only the first to see those errors. Muting it would hide the CDN's outage in its network.
      */
     private static boolean differsAtOneCdnOnly(AgentState agentState, int[] failing, AgentState other) {
         Instant latest = agentState.mute().orElseThrow().since().plus(OTHERS_NOTICE);

@@ -52,7 +52,7 @@ record Destinations(Situation situation, RegionId region, Planner.Refused refuse
 
     /** @param inUse the targets that count as in use for this move */
     Ranking ranked(Predicate<Target> may, Predicate<Target> inUse) {
-        return ranked(may, inUse, (edge, other) -> failsFarLess(edge, other) || fasterOrReachesMore(edge, other));
+        return ranked(may, inUse, (edge, other) -> failsFarLess(edge, other) || servesFarBetter(edge, other));
     }
 
     /** For shares by weight, which no comparison of two targets changes. */
@@ -142,7 +142,7 @@ record Destinations(Situation situation, RegionId region, Planner.Refused refuse
      * Whether an edge without errors is far better than a target that is slow, or down in one network. Not with one answer: the
      * weights would soon move all users a second time.
      */
-    private boolean fasterOrReachesMore(Target edge, Target other) {
+    private boolean servesFarBetter(Target edge, Target other) {
         boolean farBetter = (other.verdict().slowOnly() && TargetComparison.gains(other.verdict(), edge.verdict()))
                 || (TargetComparison.failsFarMore(other.verdict(), edge.verdict())
                         && other.downIn().isPresent());

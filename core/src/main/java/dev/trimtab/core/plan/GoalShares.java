@@ -122,12 +122,12 @@ record GoalShares(Situation situation, Plan plan, boolean limited, boolean enoug
         return new GoalShares(situation, allocation.plan(), allocation.full().isPresent(), missing.isEmpty());
     }
 
-    /** A target that users left counts as failing until it is healthy: between two faults it often is DEGRADED. */
+    /** A DEGRADED target without users counts as failing until it is healthy enough to get some. */
     private static boolean fails(Target target) {
         return !target.sorryPage()
                 && (target.unhealthy()
                         || (target.is(Verdict.State.DEGRADED)
-                                && empty(target)
+                                && target.heldBp() == 0
                                 && !target.returns().healthyEnough()));
     }
 
@@ -153,11 +153,10 @@ record GoalShares(Situation situation, Plan plan, boolean limited, boolean enoug
 
     /** Whether its verdict is HEALTHY, but its recent errors keep the hold-down from beginning. */
     private static boolean awaitsHoldDown(Target target) {
-        return empty(target) && target.healthy() && !target.returns().clean();
-    }
-
-    private static boolean empty(Target target) {
-        return target.heldBp() == 0 && target.state() instanceof TargetState.Out;
+        return target.heldBp() == 0
+                && target.state() instanceof TargetState.Out
+                && target.healthy()
+                && !target.returns().clean();
     }
 
     /**

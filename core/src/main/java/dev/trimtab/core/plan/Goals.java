@@ -227,7 +227,9 @@ final class Goals {
         return anyAway(to)
                 && to.others()
                         .anyMatch(from -> from.usable()
-                                && TargetComparison.hasMoreErrors(to.verdict(), from.verdict())
+                                && (TargetComparison.hasMoreErrors(to.verdict(), from.verdict())
+                                        || (!from.standsIn()
+                                                && TargetComparison.failedMoreInWindow(to.verdict(), from.verdict())))
                                 && from.heldBp() > from.shareIn(shares().plan()));
     }
 

@@ -84,8 +84,7 @@ record PartialMoves(Situation situation, RegionId region, Planner.Refused refuse
             if (situation.frozen(Intervention.Freeze.Scope.RETURNS)) {
                 return Optional.of("it is only slow, and a freeze holds the return to " + to);
             }
-            if (to.remembered().afterFault()
-                    && (to.returns().asksFirst() || !to.returns().open())) {
+            if (to.returns().heldAfterFault()) {
                 return Optional.of("it is only slow, and failback.mode holds the return to " + to);
             }
         }
@@ -174,9 +173,7 @@ record PartialMoves(Situation situation, RegionId region, Planner.Refused refuse
         return ending.endOfContract() + ", but "
                 + targets()
                         .filter(to -> alternative(ending, to) && to.outlasts(ending))
-                        .flatMap(to -> SignalGate.holds(to)
-                                .or(() -> to.returns().networkFault().map(why -> to + " must wait because " + why))
-                                .stream())
+                        .flatMap(to -> to.returns().doubt().map(why -> to + " must wait because " + why).stream())
                         .findFirst()
                         .or(this::othersComeFirst)
                         .orElse("no CDN that ends later is healthy and ready for users");

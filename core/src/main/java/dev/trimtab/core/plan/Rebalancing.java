@@ -224,14 +224,14 @@ record Rebalancing(Situation situation, CapacityLimits limits, Goals goals, BiCo
 
     /**
      * Whether a target keeps its extra users until they return to another one, so that they move only once. That return must
-     * be running or scheduled. Users on an origin or a standby do not wait for it.
+     * be running or scheduled, and have users to move. Users on an origin or a standby do not wait for it.
      */
     private boolean awaitsReturn(Target from) {
         return from.in()
                 && !from.standsIn()
                 && from.others()
                         .filter(away -> away.weight() > 0 && !away.ending() && !away.leaving())
-                        .anyMatch(away -> away.returns().expected());
+                        .anyMatch(away -> away.returns().expected() && goals.fullBp(away) > away.heldBp());
     }
 
     /** Whether an edge keeps its users, because others wait for room at the origin, and its cache is better than another one. */
@@ -260,9 +260,9 @@ record Rebalancing(Situation situation, CapacityLimits limits, Goals goals, BiCo
                         && !finalShares(region, after));
     }
 
-    /** Whether these are the configured shares, or what they become without a CDN whose contract ends. */
+    /** Whether these are the configured shares, or what a warm standby or the end of a contract makes of them. */
     private boolean finalShares(RegionId region, Shares shares) {
-        return situation.targets(region).anyMatch(Target::ending)
+        return situation.targets(region).anyMatch(one -> one.ending() || one.warmBp() > 0)
                 ? situation.targetStates().allIn()
                         && !goals.shares().limited()
                         && shares.equals(goals.shares().plan().in(region))

@@ -13,6 +13,7 @@ import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.name.Shares;
 import dev.trimtab.core.spec.CdnKind;
 import dev.trimtab.core.spec.CdnSpec;
+import dev.trimtab.core.spec.NameSpec;
 import dev.trimtab.core.spec.ProbeKind;
 import dev.trimtab.core.spec.ProbeSpec;
 import java.time.Duration;
@@ -72,11 +73,15 @@ record Target(Situation situation, RegionId region, CdnId cdn) {
         return situation.name().target(cdn).map(target -> target.weight(region)).orElse(0);
     }
 
-    /** The share by its weight alone, in basis points. */
+    /** The share by its weight, in basis points. The weights divide what warm standbys leave. */
     int configuredBp() {
-        return situation
-                .name()
-                .configuredBp(region, situation.name().target(cdn).orElseThrow());
+        NameSpec name = situation.name();
+        int warm = others().filter(other -> other.weight() == 0)
+                .mapToInt(Target::warmBp)
+                .sum();
+        return name.configuredBp(region, name.target(cdn).orElseThrow())
+                * Math.max(0, Shares.WHOLE - warm)
+                / Shares.WHOLE;
     }
 
     /** The share that keeps a standby warm. Where a provider holds one answer, it would move all users. */

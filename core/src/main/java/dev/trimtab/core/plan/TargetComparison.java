@@ -250,6 +250,11 @@ public final class TargetComparison {
                         > period.apply(other.evidence()).ratio());
     }
 
+    /** Whether a target failed more often than another over the whole window. Lucky probes do not change that, nor does the end of a fault. */
+    static boolean failedMoreInWindow(Verdict target, Verdict other) {
+        return lowerBound(target.evidence().window(), other.evidence().window(), GAIN_95) > 0;
+    }
+
     /** Whether a target is certainly the worse of two destinations. The whole window decides, so a few lucky probes do not. */
     static boolean failsFarMore(Verdict target, Verdict other) {
         ProbeCounts own = target.evidence().window();

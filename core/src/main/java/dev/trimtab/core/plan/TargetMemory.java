@@ -230,9 +230,7 @@ public final class TargetMemory {
 
     /** Whether a recovered target must stay away, because a rebalancing would give it users without approval or while returns are closed. */
     private boolean wouldBypassFailback(Target target) {
-        return target.remembered().afterFault()
-                && (target.returns().asksFirst() || !target.returns().open())
-                && gainsOnceInUse(target);
+        return target.returns().heldAfterFault() && gainsOnceInUse(target);
     }
 
     /** A standby gets its warm share, and the users of an origin. Other targets get users of one whose own return waits. */

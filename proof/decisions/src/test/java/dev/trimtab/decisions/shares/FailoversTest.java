@@ -295,4 +295,18 @@ class FailoversTest {
                 end 6m
                 """)).isEqualTo(Map.of("b", 4_000, "c", 6_000));
     }
+
+    @Test
+    void lucky_probes_send_no_displaced_users_to_a_cdn_with_errors_in_one_network() {
+        assertThat(lastShares("""
+                settings default scheduled=true
+                edge a weight=50
+                edge b weight=30
+                edge c weight=20
+                1m fail b 50% * only=network
+                10m fail a 100% *
+                seed 5
+                end 20m
+                """)).isEqualTo(Map.of("b", 3_000, "c", 7_000));
+    }
 }

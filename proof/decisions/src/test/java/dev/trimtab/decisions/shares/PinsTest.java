@@ -445,4 +445,17 @@ class PinsTest {
                 end 7m
                 """)).isEqualTo(Map.of("b", 6_000, "c", 4_000));
     }
+
+    @Test
+    void a_warm_standby_does_not_keep_users_on_the_origin_beside_a_slow_cdn() {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50
+                edge s standby=1%
+                origin o
+                1m slow b 200% *
+                3m pin p * o=70,a=10,b=10,s=10 until 6m
+                end 7m
+                """)).isEqualTo(Map.of("a", 8_900, "b", 1_000, "s", 100));
+    }
 }

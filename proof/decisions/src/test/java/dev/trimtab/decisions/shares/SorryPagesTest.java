@@ -316,4 +316,19 @@ class SorryPagesTest {
                 end 10m
                 """)).isEqualTo(Map.of("b", 7_000, "s", 3_000));
     }
+
+    @Test
+    void a_recovery_during_a_time_without_a_quorum_restarts_the_wait_for_the_page() {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50 capacity=70%
+                static s
+                1m fail a 100% *
+                1m30s silent default-0,default-1
+                3m fail a 0% *
+                8m30s fail a 100% *
+                9m heard default-0,default-1
+                end 10m
+                """)).isEqualTo(Map.of("a", 3_000, "b", 7_000));
+    }
 }

@@ -1,0 +1,63 @@
+package dev.trimtab.decisions.shares;
+
+import static dev.trimtab.decisions.shares.Runs.lastShares;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** What new weights wait for, and what they do not wait for. */
+class NewWeightsTest {
+
+    @Test
+    void they_do_not_wait_for_a_return_that_would_move_nobody() {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=30
+                edge c weight=20
+                provider dns1 rfc2136
+                1m fail a 100% *
+                3m fail a 0% *
+                10m weight a 10
+                10m weight c 80
+                end 11m
+                """)).containsOnlyKeys("c");
+    }
+
+    @Test
+    void a_slow_cdn_without_users_does_not_keep_the_one_answer_from_a_healthy_one() {
+        assertThat(lastShares("""
+                edge a weight=40
+                edge b weight=40
+                edge c weight=20
+                provider dns1 rfc2136
+                1m slow b 200% *
+                10m weight a 0
+                end 11m
+                """)).containsOnlyKeys("c");
+    }
+
+    @Test
+    void they_wait_for_a_cdn_that_is_down_in_one_network() {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50
+                1m fail b 100% * only=network
+                5m weight b 150
+                end 10m
+                """)).isEqualTo(Map.of("a", 5_000, "b", 5_000));
+    }
+
+    @Test
+    void a_small_change_applies_beside_a_warm_standby() {
+        assertThat(lastShares("""
+                edge a weight=98
+                edge b weight=2
+                edge s standby=1%
+                0m signal a 0%
+                0m signal b 0%
+                2m weight b 4
+                end 3m
+                """)).containsEntry("b", 388);
+    }
+}
