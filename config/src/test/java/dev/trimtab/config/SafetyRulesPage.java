@@ -18,7 +18,7 @@ final class SafetyRulesPage {
 
             ## Built-in rules
 
-            All are active.
+            These rules are always active.
 
             | rule | blocks | lifted by | override |
             | --- | --- | --- | --- |

@@ -88,8 +88,8 @@ class ExcludedTargetsTest {
     void users_of_a_removed_cdn_wait_while_one_edge_is_down_and_the_other_has_errors() {
         publishAndRemoveC();
         bench.says(ORIGIN, State.UNHEALTHY, 1);
-        bench.says(A, State.UNHEALTHY, 0.6);
-        bench.says(B, State.DEGRADED, 0.5);
+        bench.says(A, State.UNHEALTHY, 0.4);
+        bench.says(B, State.DEGRADED, 0.3);
 
         bench.after(MOMENT);
 
