@@ -120,21 +120,10 @@ public final class Rounds {
     static RoundView westRemoved() {
         RoundView round = allHealthy();
         NameView seen = round.names().get(WWW);
-        NameView name = new NameView(
-                Specs.from(seen.spec())
-                        .targets(List.of(seen.spec().target(EAST).orElseThrow()))
-                        .build(),
-                seen.verdicts(),
-                seen.interventions(),
-                seen.targetStates(),
-                seen.decision(),
-                seen.lastMove(),
-                seen.publication(),
-                seen.syncStatuses(),
-                seen.division(),
-                seen.changes(),
-                seen.context());
-        return round.with(new TreeMap<>(Map.of(WWW, name)));
+        NameSpec onlyEast = Specs.from(seen.spec())
+                .targets(List.of(seen.spec().target(EAST).orElseThrow()))
+                .build();
+        return withName(round, onlyEast, seen.decision());
     }
 
     /** Both CDNs have signals for requests and errors, with values by names such as {@code east-requests}. */
@@ -265,12 +254,17 @@ public final class Rounds {
                 Decision.Disposition.AWAIT_APPROVAL,
                 allowed.because(),
                 allowed.at());
+        return withName(round, seen.spec(), waits);
+    }
+
+    private static RoundView withName(RoundView round, NameSpec spec, Decision decision) {
+        NameView seen = round.names().get(WWW);
         NameView name = new NameView(
-                seen.spec(),
+                spec,
                 seen.verdicts(),
                 seen.interventions(),
                 seen.targetStates(),
-                waits,
+                decision,
                 seen.lastMove(),
                 seen.publication(),
                 seen.syncStatuses(),

@@ -64,7 +64,7 @@ public record RemovedCdns(Situation situation, CapacityLimits limits, BiConsumer
                 usersIn(current, refused).stream()
                         .map(users -> users.onlyTo(to -> !to.sorryPage() && !to.mayStillFail()))
                         .toList(),
-                // A drained target makes no room here: its drain would find nobody to move.
+                // Skip drained targets. If their users left here, the drain would cause no write.
                 full -> full.drained() ? Ranking.NONE : Overflow.insteadOf(full, refused, Recovered.ALLOWED));
         Allocation allocation = new Allocation(situation, limits, withinRules.plan());
         List<Users> left = allocation.move(usersIn(withinRules.plan(), refused));

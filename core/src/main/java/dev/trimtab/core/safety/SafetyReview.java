@@ -122,6 +122,10 @@ public final class SafetyReview {
             return changed.isEmpty() ? all : changed;
         }
 
+        boolean changesPinnedRegion() {
+            return changedRegions().stream().anyMatch(situation::pinned);
+        }
+
         /** The regions in which a CDN loses share. */
         Stream<RegionId> regionsLeaving(CdnId cdn) {
             return wanted.shares().keySet().stream()
@@ -162,7 +166,7 @@ public final class SafetyReview {
         /** Whether users leave for a drain that has begun. A drain is one change, however many parts it needs. */
         public boolean continuesDrain() {
             return move == Move.OPERATOR
-                    && changedRegions().stream().noneMatch(situation::pinned)
+                    && !changesPinnedRegion()
                     && name().targets().stream()
                             .map(TargetSpec::cdn)
                             .anyMatch(cdn -> regionsLeaving(cdn).anyMatch(region -> drainHasBegun(region, cdn)));

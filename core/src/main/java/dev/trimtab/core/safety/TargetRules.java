@@ -239,7 +239,7 @@ public final class TargetRules {
             fewest = Math.min(fewest, after);
         }
         if (input.move() == Move.OPERATOR) {
-            boolean pin = input.changedRegions().stream().anyMatch(input.situation()::pinned);
+            boolean pin = input.changesPinnedRegion();
             Optional<String> harm = RemovedCdns.harmOfCommand(input.situation(), input.wanted(), pin);
             if (harm.isPresent()) {
                 return LIVE_EDGE.holds(
@@ -299,7 +299,7 @@ public final class TargetRules {
 
     /** Whether a step of a return, or any move to edges except a pin, is so small that it may use the headroom. */
     private static boolean trickle(SafetyReview.Input input) {
-        boolean pin = input.changedRegions().stream().anyMatch(input.situation()::pinned);
+        boolean pin = input.changesPinnedRegion();
         boolean toEdges = input.targets(CdnKind.ORIGIN).noneMatch(input::gains);
         return (input.move() == Move.RETURN || (toEdges && !pin))
                 && input.current().isPresent()
