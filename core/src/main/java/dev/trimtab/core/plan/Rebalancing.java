@@ -262,11 +262,21 @@ record Rebalancing(Situation situation, CapacityLimits limits, Goals goals, BiCo
 
     /** Whether these are the configured shares, or what a warm standby or the end of a contract makes of them. */
     private boolean finalShares(RegionId region, Shares shares) {
-        return situation.targets(region).anyMatch(one -> one.ending() || one.warmBp() > 0)
-                ? situation.targetStates().allIn()
-                        && !goals.shares().limited()
-                        && shares.equals(goals.shares().plan().in(region))
-                : situation.name().configuredShares(region).equals(Optional.of(shares));
+        if (situation.targets(region).noneMatch(one -> one.ending() || one.warmBp() > 0)) {
+            return situation.name().configuredShares(region).equals(Optional.of(shares));
+        }
+        // While a standby is away, the others keep its share, so they may be above their goals.
+        return situation.allTargets().stream().allMatch(one -> one.in() || one.weight() == 0 || one.ending())
+                && !goals.shares().limited()
+                && anyBelowGoal(region, situation.published().in(region))
+                && !anyBelowGoal(region, shares);
+    }
+
+    private boolean anyBelowGoal(RegionId region, Shares shares) {
+        return situation
+                .targets(region)
+                .anyMatch(to -> to.in()
+                        && shares.of(to.cdn()) < to.shareIn(goals.shares().plan()));
     }
 
     /** Whether a return is under way in any region. Its next step also brings the other shares to their weights: one write, not two. */

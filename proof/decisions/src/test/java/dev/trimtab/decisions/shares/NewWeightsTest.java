@@ -1,5 +1,6 @@
 package dev.trimtab.decisions.shares;
 
+import static dev.trimtab.decisions.shares.Runs.allShares;
 import static dev.trimtab.decisions.shares.Runs.lastShares;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -59,5 +60,36 @@ class NewWeightsTest {
                 2m weight b 4
                 end 3m
                 """)).containsEntry("b", 388);
+    }
+
+    @Test
+    void a_small_change_applies_while_a_warm_standby_is_down() {
+        assertThat(lastShares("""
+                edge a weight=98
+                edge b weight=2
+                edge s standby=1%
+                0m signal a 0%
+                0m signal b 0%
+                1m fail s 100% *
+                8m weight b 4
+                end 12m
+                """)).containsEntry("b", 388);
+    }
+
+    @Test
+    void the_share_of_a_dead_standby_does_not_follow_each_change_of_demand() {
+        assertThat(allShares("""
+                edge a weight=60 capacity=65%
+                edge b weight=40
+                edge s standby=5%
+                1m fail s 100% *
+                3m demand 103%
+                6m demand 104%
+                9m demand 105%
+                12m demand 106%
+                15m demand 107%
+                18m demand 108%
+                end 21m
+                """)).hasSize(3);
     }
 }
