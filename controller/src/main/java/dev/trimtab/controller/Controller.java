@@ -483,8 +483,7 @@ final class Controller implements AutoCloseable {
     private static Predicate<TargetId> holdsUsers(PlanStore plans) {
         return target -> Optional.ofNullable(plans.all().get(target.name()))
                 .flatMap(PlanStore.Memory::publication)
-                .map(published ->
-                        published.plan().shares().values().stream().anyMatch(shares -> shares.of(target.cdn()) > 0))
+                .map(published -> published.plan().uses(target.cdn()))
                 .orElse(true);
     }
 

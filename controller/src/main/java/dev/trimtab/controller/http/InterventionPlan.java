@@ -75,9 +75,7 @@ record InterventionPlan(
         // A CDN that is no longer a target may still have users.
         return !(intervention instanceof Intervention.Drain drain)
                 || shown.spec().target(drain.cdn()).isPresent()
-                || shown.publication().stream()
-                        .flatMap(published -> published.plan().shares().values().stream())
-                        .anyMatch(shares -> shares.of(drain.cdn()) > 0);
+                || shown.uses(drain.cdn());
     }
 
     private static boolean holdsBack(Intervention.Freeze freeze, RoundView round, SteeredName name, Decision unfrozen) {

@@ -149,10 +149,7 @@ final class OriginGateControl {
     }
 
     private static boolean carries(RoundView round, CdnId cdn) {
-        return round.names().values().stream()
-                .flatMap(seen -> seen.publication().stream())
-                .flatMap(publication -> publication.plan().shares().values().stream())
-                .anyMatch(shares -> shares.of(cdn) > 0);
+        return round.names().values().stream().anyMatch(seen -> seen.uses(cdn));
     }
 
     /**

@@ -574,12 +574,9 @@ public final class CapacityLimits {
         if (warm && cdn.cache().isPresent()) {
             return cdn.cache().map(CdnSpec.Cache::warm);
         }
-        Optional<Plan> current = situation.current();
         // The few requests of probes and robots say nothing about the cache that users would find.
         boolean idle = signals.readings().containsKey(cdn.id())
-                && current.stream()
-                        .flatMap(plan -> plan.shares().values().stream())
-                        .allMatch(shares -> shares.of(cdn.id()) == 0);
+                && situation.current().filter(plan -> plan.uses(cdn.id())).isEmpty();
         return signals.hitRatioOf(cdn.id())
                 .filter(ratio -> !idle || cdn.cache().isEmpty())
                 .or(() ->

@@ -48,6 +48,11 @@ public record Plan(SteeredName name, SortedMap<RegionId, Shares> shares, SortedM
         return Objects.requireNonNull(own, "the constructor requires region default");
     }
 
+    /** Whether a CDN has users in any region. */
+    public boolean uses(CdnId cdn) {
+        return shares.values().stream().anyMatch(split -> split.of(cdn) > 0);
+    }
+
     /** Whether a CDN has users although it is no longer a target of the name. */
     public boolean hasRemovedTargets(NameSpec spec) {
         return shares.values().stream()

@@ -113,8 +113,8 @@ final class Facts {
     private Value projected() {
         SortedSet<CdnId> unknown = new TreeSet<>(input.situation().limits().unknownCaches());
         // The signal of a CDN without users has no data, and none is needed.
-        unknown.removeIf(cdn -> input.context().signals().of(cdn).hitRatio() instanceof Reading.Unknown
-                && plan.shares().values().stream().allMatch(shares -> shares.of(cdn) == 0));
+        unknown.removeIf(
+                cdn -> input.context().signals().of(cdn).hitRatio() instanceof Reading.Unknown && !plan.uses(cdn));
         if (!unknown.isEmpty()) {
             return new Value.NotKnown(
                     "the cache hit ratio of " + unknown + " is unknown: configure `cache` or provide a load signal");

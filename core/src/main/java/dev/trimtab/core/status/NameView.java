@@ -93,6 +93,11 @@ public record NameView(
         return division.effective(new Interventions(interventions), spec.name(), publication.map(Publication::plan));
     }
 
+    /** Whether the published plan gives a CDN users in any region. It may do so for one that is no longer a target. */
+    public boolean uses(CdnId cdn) {
+        return publication.filter(published -> published.plan().uses(cdn)).isPresent();
+    }
+
     /** Whether a CDN counts as reduced, but a pin sets its share. The state then only remembers a fault for the time after the pin. */
     public boolean reducedUnderPin(RegionId region, CdnId cdn) {
         return targetStates.of(region, cdn).state() instanceof TargetState.Eased

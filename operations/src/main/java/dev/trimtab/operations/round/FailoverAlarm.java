@@ -93,11 +93,7 @@ final class FailoverAlarm {
         return was.names().stream()
                 .flatMap(name -> Optional.ofNullable(round.names().get(name)).stream())
                 .anyMatch(name -> was.cdns().stream()
-                        .anyMatch(cdn -> name.spec().target(cdn).isEmpty()
-                                && name.publication()
-                                        .filter(published -> published.plan().shares().values().stream()
-                                                .anyMatch(shares -> shares.of(cdn) > 0))
-                                        .isPresent()));
+                        .anyMatch(cdn -> name.spec().target(cdn).isEmpty() && name.uses(cdn)));
     }
 
     private static Event event(Event.Type type, BlockedFailover blocked, String sentence, Instant now) {

@@ -405,7 +405,8 @@ public record AnsweredShares(
         TreeSet<VantageId> vantages = new TreeSet<>();
         for (ResolverAnswers.Seen resolver : resolvers) {
             resolver.cdn(name.spec().name())
-                    .filter(cdn -> users(cdn) == 0 && !planned(name, cdn))
+                    // Any region counts: the provider may place a resolver in another one than its agent.
+                    .filter(cdn -> users(cdn) == 0 && !name.uses(cdn))
                     .ifPresent(cdn -> {
                         kept.merge(cdn, Shares.WHOLE / resolvers.size(), Integer::sum);
                         vantages.add(resolver.vantage());
@@ -418,13 +419,6 @@ public record AnsweredShares(
                 - kept.values().stream().mapToInt(Integer::intValue).sum();
         users.forEach((cdn, bp) -> kept.merge(cdn, bp * others / Shares.WHOLE, Integer::sum));
         return new AnsweredShares(kept, asking, expiring, vantages);
-    }
-
-    /** Whether a CDN has users in any region. The DNS provider may place a resolver in another one than its agent. */
-    private static boolean planned(NameView name, CdnId cdn) {
-        return name.publication().stream()
-                .flatMap(published -> published.plan().shares().values().stream())
-                .anyMatch(shares -> shares.of(cdn) > 0);
     }
 
     // ---- records that are not understood ----

@@ -112,9 +112,6 @@ public record CdnTraffic(
         return Optional.ofNullable(round.spec().cdns().get(cdn))
                         .filter(spec -> spec.kind() == CdnKind.ORIGIN)
                         .isPresent()
-                || round.names().values().stream()
-                        .flatMap(name -> name.publication().stream())
-                        .flatMap(published -> published.plan().shares().values().stream())
-                        .anyMatch(shares -> shares.of(cdn) > 0);
+                || round.names().values().stream().anyMatch(name -> name.uses(cdn));
     }
 }

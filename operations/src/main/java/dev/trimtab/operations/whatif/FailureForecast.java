@@ -248,8 +248,7 @@ public record FailureForecast(
                             "gate " + origin,
                             "The gate of " + origin + " must open first, which takes more time"));
                 } else if (!result.decision().writes()
-                        || result.decision().wanted().orElseThrow().shares().values().stream()
-                                .allMatch(shares -> shares.of(cdn) == 0)) {
+                        || !result.decision().wanted().orElseThrow().uses(cdn)) {
                     break;
                 }
             }
