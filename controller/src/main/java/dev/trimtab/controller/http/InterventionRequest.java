@@ -7,14 +7,14 @@ import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.name.Shares;
 import dev.trimtab.core.name.SteeredName;
 import dev.trimtab.core.spec.NameSpec;
-import dev.trimtab.core.spec.Spec;
+import dev.trimtab.core.status.NameView;
+import dev.trimtab.core.status.RoundView;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -24,8 +24,11 @@ final class InterventionRequest extends RequestBody {
     /** A released name stays released until a person resumes it. */
     private static final Duration UNTIL_RESUMED = Duration.ofDays(36_500);
 
-    InterventionRequest(RequestSchema.Checked body, Spec spec, Set<RegionId> planned) {
-        super(body, spec, planned);
+    private final RoundView round;
+
+    InterventionRequest(RequestSchema.Checked body, RoundView round) {
+        super(body, round.spec(), round.steeredRegions());
+        this.round = round;
     }
 
     Intervention.Drain drain(String id, String actor, Instant now) {
@@ -99,7 +102,7 @@ final class InterventionRequest extends RequestBody {
                 String pointer = "/names/" + i;
                 if (name.isEmpty()) {
                     fault(pointer, "name " + quoted(texts.get(i)) + " is not configured");
-                } else if (cdn.isPresent() && name.get().target(cdn.get()).isEmpty()) {
+                } else if (cdn.isPresent() && !drainable(name.get(), cdn.get())) {
                     fault(pointer, name.get().name() + " has no target at " + cdn.get());
                 } else {
                     names.add(name.get().name());
@@ -107,6 +110,11 @@ final class InterventionRequest extends RequestBody {
             }
         }
         return names;
+    }
+
+    private boolean drainable(NameSpec name, CdnId cdn) {
+        NameView seen = round.names().get(name.name());
+        return name.target(cdn).isPresent() || (seen != null && seen.uses(cdn));
     }
 
     private Optional<Shares> shares(NameSpec name) {

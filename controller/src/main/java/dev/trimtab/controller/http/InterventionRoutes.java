@@ -424,7 +424,7 @@ final class InterventionRoutes {
     private ParsedRequest parse(Kind kind, RequestSchema.Checked body, String actor, Optional<IdempotencyKey> key) {
         RoundView view = ports.round();
         Instant now = ports.clock().instant();
-        InterventionRequest request = new InterventionRequest(body, view.spec(), view.steeredRegions());
+        InterventionRequest request = new InterventionRequest(body, view);
         String id = key.map(one -> one.id(kind.word())).orElseGet(() -> ids.next(kind.word(), now));
         Intervention intervention = switch (kind) {
             case DRAIN -> request.drain(id, actor, now);

@@ -114,6 +114,15 @@ class InterventionsApiIT extends AgainstRunningApi {
     }
 
     @Test
+    void a_drain_of_a_removed_cdn_may_list_the_name() throws Exception {
+        api.view.set(Optional.of(Rounds.westRemoved()));
+        api.useRealEngine();
+        assertThat(send("POST", "/v1/drains", DRAIN.replace("*", Rounds.WWW.withoutDot()))
+                        .body())
+                .contains("an operator drains a CDN that is no longer a target");
+    }
+
+    @Test
     void without_a_leader_a_drain_waits() throws Exception {
         api.view.set(Optional.of(Rounds.follower()));
         JsonNode drain = JSON.readTree(send("POST", "/v1/drains", DRAIN).body());

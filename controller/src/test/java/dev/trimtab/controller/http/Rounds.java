@@ -123,7 +123,8 @@ public final class Rounds {
         NameSpec onlyEast = Specs.from(seen.spec())
                 .targets(List.of(seen.spec().target(EAST).orElseThrow()))
                 .build();
-        return withName(round, onlyEast, seen.decision());
+        Spec spec = Specs.from(round.spec()).names(List.of(onlyEast)).build();
+        return configured(withName(round, onlyEast, seen.decision()), spec, round.signals());
     }
 
     /** Both CDNs have signals for requests and errors, with values by names such as {@code east-requests}. */
@@ -137,6 +138,10 @@ public final class Rounds {
                 signal -> Optional.ofNullable(values.get(signal.name()))
                         .<Reading>map(Reading.Known::new)
                         .orElse(otherwise));
+        return configured(round, spec, signals);
+    }
+
+    private static RoundView configured(RoundView round, Spec spec, LoadSignals signals) {
         return new RoundView(
                 round.at(),
                 spec,
