@@ -7,7 +7,9 @@ import dev.trimtab.core.plan.Planner.Refused;
 import dev.trimtab.core.spec.FailbackSpec;
 import dev.trimtab.core.spec.SafetyRuleSpec;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -26,7 +28,7 @@ final class Goals {
     private final CapacityLimits limits;
     private final FailbackSpec failback;
     private final RemovedCdns removed;
-    private @Nullable Plan base;
+    private final Map<Refused, Plan> bases = new HashMap<>();
     private @Nullable GoalShares goal;
 
     Goals(Situation situation, CapacityLimits limits) {
@@ -42,13 +44,7 @@ final class Goals {
 
     /** The shares from which moves start: the published ones, after the users of removed CDNs have left. */
     Plan base(Refused refused) {
-        if (!refused.equals(Refused.NOTHING)) {
-            return removed.emptied(refused);
-        }
-        if (base == null) {
-            base = removed.emptied(refused);
-        }
-        return base;
+        return bases.computeIfAbsent(refused, removed::emptied);
     }
 
     /** Calculated only when needed, because it is the costliest part of a decision. */

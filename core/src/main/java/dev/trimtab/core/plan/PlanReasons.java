@@ -41,7 +41,7 @@ public final class PlanReasons {
         TreeMap<RegionId, List<String>> all = new TreeMap<>();
         plan.shares().forEach((region, shares) -> {
             List<String> ofRegion = situation
-                    .pin(region)
+                    .writablePin(region)
                     .map(pin -> pinned(situation, region, pin))
                     .orElseGet(() -> of(situation, region, shares, notes.getOrDefault(region, List.of())));
             all.put(region, ofRegion.isEmpty() ? List.of(byWeight(situation, plan)) : ofRegion);
@@ -116,6 +116,11 @@ public final class PlanReasons {
                 .filter(page -> page.sorryPage() && shares.of(page.cdn()) < page.heldBp())
                 .forEach(page -> reasons.add("users leave the sorry page " + page));
         reasons.addAll(notes);
+        situation
+                .pin(region)
+                .ifPresent(pin ->
+                        reasons.add("pin " + pin.id() + " of " + pin.claim().actor() + " contains the removed CDN "
+                                + situation.removed(pin.shares()).getFirst()));
         return List.copyOf(reasons);
     }
 

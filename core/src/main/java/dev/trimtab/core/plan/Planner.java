@@ -301,13 +301,11 @@ public final class Planner {
         Plan base = goals.base(refused);
         Plan plan = drained.map(Proposal::plan).orElse(base);
         for (RegionId region : situation.regions()) {
-            Optional<Shares> pinned = situation.pin(region).map(Intervention.Pin::shares);
+            Optional<Shares> pinned = situation.writablePin(region).map(Intervention.Pin::shares);
             if (pinned.isPresent() && !refused.regions().contains(region)) {
                 plan = plan.with(region, pinned.get());
-                // A pin that leaves out a removed CDN moves its users itself.
-                if (situation.removed(pinned.get()).isEmpty()) {
-                    base = base.with(region, situation.published().in(region));
-                }
+                // The pin moves the users of a removed CDN itself.
+                base = base.with(region, situation.published().in(region));
             } else if (removed.drainedIn(region, refused)) {
                 note(region, "an operator drains a CDN that is no longer a target");
                 base = base.with(region, situation.published().in(region));

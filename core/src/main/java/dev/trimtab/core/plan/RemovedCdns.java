@@ -171,7 +171,7 @@ public record RemovedCdns(Situation situation, CapacityLimits limits, BiConsumer
         Plan published = situation.published();
         String moves = "the same write would move users of a removed CDN";
         return situation.allTargets().stream()
-                .filter(to -> !situation.pinned(to.region())
+                .filter(to -> situation.writablePin(to.region()).isEmpty()
                         && !situation.removed(published.in(to.region())).isEmpty())
                 .filter(to -> (to.sorryPage() || unfit(to)) && to.shareIn(wanted) > to.heldBp())
                 .findFirst()

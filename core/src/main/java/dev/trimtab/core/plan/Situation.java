@@ -252,8 +252,7 @@ public record Situation(
     public SortedSet<CdnId> originsToOpen(Plan plan, boolean automated) {
         return allTargets().stream()
                 .filter(to -> gates.containsKey(to.cdn()) && to.spec().veto().isEmpty())
-                .filter(to -> plan.shares().values().stream().anyMatch(shares -> shares.of(to.cdn()) > 0)
-                        || keepsOpening(to, automated))
+                .filter(to -> plan.uses(to.cdn()) || keepsOpening(to, automated))
                 .map(Target::cdn)
                 .collect(Collectors.toCollection(TreeSet::new));
     }
@@ -484,6 +483,11 @@ public record Situation(
 
     Optional<Intervention.Pin> pin(RegionId region) {
         return interventions.pinOf(name.name(), region);
+    }
+
+    /** The pin of a region, unless it contains a removed CDN: no new plan can have those shares. */
+    Optional<Intervention.Pin> writablePin(RegionId region) {
+        return pin(region).filter(pin -> removed(pin.shares()).isEmpty());
     }
 
     public boolean pinned(RegionId region) {

@@ -2,6 +2,7 @@ package dev.trimtab.decisions.shares;
 
 import static dev.trimtab.decisions.shares.Runs.allShares;
 import static dev.trimtab.decisions.shares.Runs.lastShares;
+import static dev.trimtab.decisions.shares.Runs.lastSharesIn;
 import static dev.trimtab.decisions.shares.Runs.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -330,5 +331,52 @@ class RemovedCdnsTest {
                 6m remove c
                 end 15m
                 """)).containsOnlyKeys("c");
+    }
+
+    @Test
+    void a_pin_with_a_removed_cdn_blocks_no_command_in_another_region() {
+        String text = """
+                region fr 20%
+                region us 30%
+                edge a weight=40
+                edge b weight=30
+                edge c weight=30
+                1m pin p fr a=70%,c=30% until 1h
+                2m freeze f everything until 1h
+                3m remove a
+                """;
+
+        assertThat(lastSharesIn("us", text + "4m pin q us c=100% until 1h\nend 5m"))
+                .containsOnlyKeys("c");
+        assertThat(lastSharesIn("us", text + "4m drain d b us until 1h\nend 5m"))
+                .containsOnlyKeys("c");
+    }
+
+    @Test
+    void a_pin_elsewhere_does_not_take_their_pinned_users_to_a_dead_cdn() {
+        assertThat(run("""
+                region default 50%
+                region us 50%
+                edge a weight=50
+                edge b weight=50
+                1m fail b 100% us
+                2m pin p us a=100% until 1h
+                2m freeze f everything until 1h
+                3m remove a
+                4m pin q default b=100% until 1h
+                end 5m
+                """).refused().toString()).contains("in region us to a failing target");
+    }
+
+    @Test
+    void a_pinned_region_says_why_they_stay() {
+        assertThat(run("""
+                edge a weight=50
+                edge b weight=50 capacity=60%
+                1m pin p * a=90%,b=10% until 1h
+                2m remove a
+                end 3m
+                """).why().getLast().toString())
+                .contains("pin p of operator contains the removed CDN a", "until the others have capacity");
     }
 }
