@@ -7,8 +7,6 @@ import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.ProviderId;
 import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.plan.Move;
-import dev.trimtab.core.plan.NewOutage;
-import dev.trimtab.core.plan.NextMove;
 import dev.trimtab.core.plan.OfferedFailover;
 import dev.trimtab.core.plan.Plan;
 import dev.trimtab.core.plan.Situation;
@@ -363,6 +361,8 @@ public final class Reconciler {
         // Nothing was published and no plan is possible: only new input can change that.
         boolean waits = decision.wanted().isEmpty();
         boolean settled = result.state().recordsRead()
+                // The time of a custom rule's condition is counted for the plans of the last step.
+                && (after.targetStates().allIn() || !rulesMeasureTime(input.spec()))
                 && candidate.needed().isEmpty()
                 && after.publication().equals(before.publication())
                 // A target that has just come back may allow another move.
@@ -372,23 +372,13 @@ public final class Reconciler {
             return now;
         }
         boolean calm = !rulesMeasureTime(input.spec());
-        Instant at = waits ? Instant.MAX : readAt;
-        if (!after.targetStates().allIn() || candidate.asked().situation().usersOnEndingCdn()) {
-            at = earlier(at, calm ? NextMove.notBefore(candidate.asked().situation()) : now);
-        }
         for (SortedMap<CdnId, Verdict> byCdn : input.verdicts().values()) {
             for (Verdict verdict : byCdn.values()) {
                 calm &= verdict.state() == Verdict.State.HEALTHY;
-                at = earlier(at, NewOutage.nextDeadline(candidate.asked().situation(), verdict));
             }
         }
-        Instant more = after.publication()
-                .map(plan -> plan.at().plus(Situation.MORE_AFTER))
-                .filter(now::isBefore)
-                .orElse(Instant.MAX);
-        at = earlier(at, more);
+        Instant at = earlier(candidate.asked().situation().decidedUntil(), waits ? Instant.MAX : readAt);
         at = earlier(at, now.plus(calm ? RECHECK_MAX : RECHECK_MAX_TROUBLED));
-        at = earlier(at, Situation.nextEnd(input.spec(), input.name(), now));
         return earlier(at, input.health().validUntil());
     }
 

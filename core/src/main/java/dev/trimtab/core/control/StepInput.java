@@ -9,6 +9,7 @@ import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.plan.Plan;
 import dev.trimtab.core.plan.ShareDivision;
 import dev.trimtab.core.plan.Situation;
+import dev.trimtab.core.plan.StepClock;
 import dev.trimtab.core.port.PlanStore;
 import dev.trimtab.core.records.Publication;
 import dev.trimtab.core.safety.RecentFailovers;
@@ -98,7 +99,7 @@ public record StepInput(
                         division,
                         context.signals(),
                         gates,
-                        now)
+                        new StepClock(now))
                 .withPresentStates()
                 .withRememberedSlowness();
     }

@@ -81,7 +81,7 @@ record Failovers(Situation situation, RegionId region, Planner.Refused refused) 
                             : errorsCachedUntil(edge.verdict(), origin).stream();
                 })
                 .max(Instant::compareTo)
-                .filter(until -> !situation.reached(until));
+                .flatMap(situation::pending);
     }
 
     /** Empty unless the edge began to fail during an outage of this origin, which has no users. */
@@ -234,7 +234,7 @@ record Failovers(Situation situation, RegionId region, Planner.Refused refused) 
                         TargetComparison.originWaitsUntil(failing, to.verdict(), edges), errorsCachedUntil(failing, to))
                 .flatMap(Optional::stream)
                 .max(Instant::compareTo)
-                .filter(until -> !situation.reached(until));
+                .flatMap(situation::pending);
     }
 
     /** Whether a working edge lacks only its proof. */
@@ -287,7 +287,7 @@ record Failovers(Situation situation, RegionId region, Planner.Refused refused) 
                     return other.returns().worksAgain() || from.isAfter(lasts) ? from : lasts;
                 })
                 .min(Instant::compareTo)
-                .filter(until -> !situation.reached(until));
+                .flatMap(situation::pending);
     }
 
     /** Whether a target has failed for as long as this sorry page requires. */

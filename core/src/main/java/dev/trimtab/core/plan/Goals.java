@@ -94,7 +94,7 @@ final class Goals {
      * Each may double the share, unless another failure would be a relapse.
      */
     private int trustedBp(Target to) {
-        boolean justBack = to.remembered().relapses().justBack(failback, situation.now());
+        boolean justBack = to.justBack();
         if (situation.targetStates().allIn() || situation.oneAnswer() || !(justBack || followsSteps(to))) {
             return Shares.WHOLE;
         }

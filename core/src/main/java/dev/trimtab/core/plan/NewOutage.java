@@ -37,17 +37,6 @@ public final class NewOutage {
         return failing.since().plus(detect.interval()).plus(detect.timeout());
     }
 
-    /** When the next wait for this verdict ends; {@link Instant#MAX} without one. No report marks that moment. */
-    public static Instant nextDeadline(Situation situation, Verdict verdict) {
-        if (!begins(verdict)) {
-            return Instant.MAX;
-        }
-        return Stream.of(verdict.since().plus(REPORTS_ARRIVE), allProbedAt(situation, verdict))
-                .filter(at -> !situation.reached(at))
-                .min(Instant::compareTo)
-                .orElse(Instant.MAX);
-    }
-
     // ---- the failover
 
     /**
@@ -65,7 +54,7 @@ public final class NewOutage {
                 .filter(NewOutage::begins)
                 .map(verdict -> verdict.since().plus(REPORTS_ARRIVE))
                 .min(Instant::compareTo)
-                .filter(until -> !from.situation().reached(until))
+                .flatMap(from.situation()::pending)
                 .flatMap(until -> stillUnknown(from, best).map(what -> PlanReasons.until(until) + ": " + what));
     }
 

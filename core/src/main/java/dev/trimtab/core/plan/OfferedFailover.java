@@ -36,7 +36,7 @@ public record OfferedFailover(Plan plan, SortedMap<RegionId, SortedMap<CdnId, Ve
                 all.put(region, then);
             }
         });
-        return now.at(all, now.now());
+        return now.with(all);
     }
 
     private boolean betweenErrors(Situation now, RegionId region, SortedMap<CdnId, Verdict> then) {

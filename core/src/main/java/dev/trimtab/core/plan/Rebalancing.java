@@ -191,8 +191,8 @@ record Rebalancing(Situation situation, CapacityLimits limits, Goals goals, BiCo
         }
         return to.inAllRegions()
                 .flatMap(there -> roomKeptUntil(there, to).stream())
-                .filter(end -> !situation.reached(end))
-                .max(Instant::compareTo);
+                .max(Instant::compareTo)
+                .flatMap(situation::pending);
     }
 
     /** After the outage, the room stays free until the hold-down can begin there. Otherwise users would come and leave again. */

@@ -39,13 +39,13 @@ final class ReturnConditions {
     static final Duration WORSE_AFTER = Duration.ofMinutes(5);
 
     /** A longer time without a verdict restarts a hold-down. */
-    static final Duration GAP_MAX = Duration.ofMinutes(1);
+    private static final Duration GAP_MAX = Duration.ofMinutes(1);
 
     /** A step that is overdue by this time counts as stuck: it probably has no room, or a rule holds it. */
     private static final Duration STUCK_AFTER = Duration.ofMinutes(5);
 
     /** A target that users left longer ago may take them at once. */
-    static final Duration JUST_LEFT = Duration.ofMinutes(5);
+    private static final Duration JUST_LEFT = Duration.ofMinutes(5);
 
     private final Target target;
     private final Situation situation;
@@ -99,7 +99,7 @@ final class ReturnConditions {
 
     private Optional<String> waitForWindow() {
         return failback.window()
-                .filter(window -> !window.openAt(situation.now()))
+                .filter(window -> !windowOpen())
                 .map(window -> "for the failback window, which opens at " + window.opensAt(situation.now()) + " ("
                         + window + ")");
     }
@@ -141,7 +141,7 @@ final class ReturnConditions {
      * Until when the next step waits for more probes. A first step waits only after a restart or a gap in the reports during the
      * hold-down, because the CDN may have failed unseen.
      */
-    Optional<Instant> awaitsProbesUntil() {
+    private Optional<Instant> awaitsProbesUntil() {
         Instant usableSince = target.verdict().sameUseSince();
         Optional<Instant> until = switch (target.state()) {
             case TargetState.Returning returning -> Optional.of(probedEnoughAt());
@@ -199,7 +199,7 @@ final class ReturnConditions {
     }
 
     /** Without an outage, the wait counts from the network's first failures, or from the start of the return if that is earlier. */
-    Instant networkWaitEnds() {
+    private Instant networkWaitEnds() {
         if (target.remembered().afterFault()) {
             return target.verdict().sameUseSince().plus(failback.holdDownMax());
         }
@@ -429,6 +429,8 @@ final class ReturnConditions {
 
     /** Whether the configured window for returns is open. Without a window it always is. */
     private boolean windowOpen() {
+        // Both its opening and its closing end a wait.
+        failback.window().ifPresent(window -> situation.reached(window.changesAt(situation.now())));
         return failback.window().map(window -> window.openAt(situation.now())).orElse(true);
     }
 
@@ -485,7 +487,7 @@ final class ReturnConditions {
 
     private String holdDown(TargetState.Away left) {
         return left.returnsAt()
-                .filter(end -> !situation.reached(end))
+                .flatMap(situation::pending)
                 .map(end -> until(end) + " (hold-down)")
                 .orElseGet(() -> switch (left) {
                     case TargetState.Away any when target.is(Verdict.State.UNKNOWN) -> " until it has a verdict";

@@ -43,6 +43,7 @@ import java.util.stream.Stream;
  * @param division what every provider of the name supports
  * @param signals present load
  * @param gates gates of origins; an origin without an entry is open
+ * @param clock shared by all copies
  */
 public record Situation(
         Spec spec,
@@ -56,12 +57,12 @@ public record Situation(
         ShareDivision division,
         LoadSignals signals,
         SortedMap<CdnId, OriginGate> gates,
-        Instant now) {
+        StepClock clock) {
     /** A CDN with a configured end date starts to lose users this long before. */
     static final Duration ENDING_EARLY = Duration.ofDays(1);
 
     /** Parts of a move that a limit has shortened are at least this far apart, so that few writes are needed. */
-    public static final Duration MORE_AFTER = Duration.ofMinutes(2);
+    static final Duration MORE_AFTER = Duration.ofMinutes(2);
 
     /** The usual TTL. With the name's own, frequent changes of a name with a long one would hold a return for ever. */
     static final Duration USERS_FOLLOW = Duration.ofSeconds(30);
@@ -135,16 +136,15 @@ public record Situation(
      * not wait after a step of a return, and automation does not wait after an operator's change.
      */
     Optional<Instant> nextPartAt(Duration pause, Why next) {
-        return changed.filter(last -> last.at().isBefore(now)
+        return changed.filter(last -> reached(last.at().plusNanos(1))
                         && last.move() != Move.RETURN
                         && (last.move() != Move.OPERATOR || next == Why.OPERATOR))
-                .map(last -> last.at().plus(pause))
-                .filter(now::isBefore);
+                .flatMap(last -> pending(last.at().plus(pause)));
     }
 
     /** {@link #MORE_AFTER} after the last change, whatever its reason was; empty when that has passed. */
     Optional<Instant> changeIsNewUntil() {
-        return changed.map(last -> last.at().plus(MORE_AFTER)).filter(now::isBefore);
+        return changed.flatMap(last -> pending(last.at().plus(MORE_AFTER)));
     }
 
     boolean changedLately() {
@@ -163,9 +163,8 @@ public record Situation(
     /** Until when users follow the last automatic change; for one pause between steps at most. */
     Optional<Instant> usersMoveUntil() {
         return changed.filter(last -> last.move() != Move.OPERATOR && reached(last.at()))
-                .map(last -> last.at()
-                        .plus(Collections.min(List.of(USERS_FOLLOW, failback().stepEvery()))))
-                .filter(now::isBefore);
+                .flatMap(last -> pending(last.at()
+                        .plus(Collections.min(List.of(USERS_FOLLOW, failback().stepEvery())))));
     }
 
     /** The published shares of each region that is planned separately. */
@@ -223,8 +222,7 @@ public record Situation(
                 interventions,
                 current,
                 targetStates,
-                new TreeMap<>(),
-                now);
+                new TreeMap<>());
     }
 
     /** A copy without a last change, so that no pause follows it. */
@@ -241,7 +239,7 @@ public record Situation(
                 division,
                 signals,
                 gates,
-                now);
+                clock);
     }
 
     /**
@@ -287,7 +285,7 @@ public record Situation(
         allTargets().stream()
                 .filter(back)
                 .forEach(target -> states.put(target.key(), target.remembered().with(new TargetState.In())));
-        return copy(assumedHealthy(healthy), interventions, current, targetStates.with(states), gates, now);
+        return copy(assumedHealthy(healthy), interventions, current, targetStates.with(states), gates);
     }
 
     /** Verdicts in which some targets count as healthy, whatever is known of them. Sorry pages have no health. */
@@ -305,17 +303,17 @@ public record Situation(
 
     /** A copy with other interventions. */
     public Situation with(Interventions others) {
-        return copy(verdicts, others, current, targetStates, gates, now);
+        return copy(verdicts, others, current, targetStates, gates);
     }
 
     /** A copy in which this plan is published. */
     Situation after(Plan plan) {
-        return copy(verdicts, interventions, Optional.of(plan), targetStates, gates, now);
+        return copy(verdicts, interventions, Optional.of(plan), targetStates, gates);
     }
 
-    /** A copy at another time, with other verdicts. */
-    Situation at(SortedMap<RegionId, SortedMap<CdnId, Verdict>> others, Instant time) {
-        return copy(others, interventions, current, targetStates, gates, time);
+    /** A copy with other verdicts. */
+    Situation with(SortedMap<RegionId, SortedMap<CdnId, Verdict>> others) {
+        return copy(others, interventions, current, targetStates, gates);
     }
 
     private Situation copy(
@@ -323,10 +321,9 @@ public record Situation(
             Interventions operators,
             Optional<Plan> published,
             TargetStates states,
-            SortedMap<CdnId, OriginGate> closed,
-            Instant time) {
+            SortedMap<CdnId, OriginGate> closed) {
         return new Situation(
-                spec, name, regions, health, operators, published, changed, states, division, signals, closed, time);
+                spec, name, regions, health, operators, published, changed, states, division, signals, closed, clock);
     }
 
     Target target(RegionId region, CdnId cdn) {
@@ -405,7 +402,7 @@ public record Situation(
                 states.put(target.key(), remembered);
             }
         }
-        return states.isEmpty() ? this : copy(verdicts, interventions, current, targetStates.with(states), gates, now);
+        return states.isEmpty() ? this : copy(verdicts, interventions, current, targetStates.with(states), gates);
     }
 
     /** A copy in which CDNs count as slow whose usual latency this controller may have learned too late. */
@@ -424,7 +421,7 @@ public record Situation(
         inRegion.put(verdict.target().cdn(), verdict);
         TreeMap<RegionId, SortedMap<CdnId, Verdict>> all = new TreeMap<>(verdicts);
         all.put(verdict.region(), inRegion);
-        return at(all, now);
+        return with(all);
     }
 
     /** Whether a working target is about to get its first users. */
@@ -455,8 +452,8 @@ public record Situation(
                 && target.heldBp() >= Math.max(1, target.configuredBp())) {
             return remembered.with(new TargetState.In());
         }
-        Duration holdDown = remembered.relapses().holdDown(name.failback(), now);
-        Instant over = now.minus(holdDown);
+        Duration holdDown = remembered.relapses().holdDown(name.failback(), now());
+        Instant over = now().minus(holdDown);
         TargetState.Out rested = new TargetState.Out(over, holdDown, Optional.of(over));
         return remembered.with(remembered.state().out().orElse(rested));
     }
@@ -526,13 +523,51 @@ public record Situation(
         return name.failback();
     }
 
+    /** For times that are remembered. Waits ask {@link #reached} or {@link #pending}, so that the name is decided again at their end. */
+    public Instant now() {
+        return clock.now();
+    }
+
     boolean reached(Instant time) {
-        return !now.isBefore(time);
+        return clock.reached(time);
+    }
+
+    /** The end of a wait; empty when it has passed. */
+    Optional<Instant> pending(Instant end) {
+        return reached(end) ? Optional.empty() : Optional.of(end);
+    }
+
+    /** After a decision: until when time alone cannot change it. While users are away, a cache that warms up may do so at any moment. */
+    public Instant decidedUntil() {
+        return !targetStates.allIn() && allTargets().stream().anyMatch(Target::warmsUp) ? now() : clock.firstWaitEnds();
+    }
+
+    /**
+     * Whether planning would move nothing, as in an earlier situation. That holds while users are on targets without errors, the
+     * others fail or are drained, and only the numbers of probes have changed.
+     */
+    @SuppressWarnings("ReferenceEquality") // an equal but different configuration only costs one more plan
+    public boolean decidesLike(Situation before) {
+        return spec == before.spec
+                && name == before.name
+                && regions.equals(before.regions)
+                && changed.equals(before.changed)
+                && division == before.division
+                && signals.equals(before.signals)
+                && interventions.equals(before.interventions)
+                && current.equals(before.current)
+                && targetStates.equals(before.targetStates)
+                && gates.equals(before.gates)
+                && before.allTargets().stream()
+                        .allMatch(target -> target.numbersDecideNothing()
+                                && target.verdict().sameConclusion(verdict(target.region(), target.cdn())))
+                && reached(before.now())
+                && !reached(before.decidedUntil());
     }
 
     /** The end of the pause after a step; empty when it has passed. */
     Optional<Instant> pauseEnds(Instant steppedAt) {
-        return Optional.of(steppedAt.plus(failback().stepEvery())).filter(now::isBefore);
+        return pending(steppedAt.plus(failback().stepEvery()));
     }
 
     /** The same if the last change was a step of a return. */
@@ -558,28 +593,6 @@ public record Situation(
         return cdn.endsOn()
                 .map(day -> day.atStartOfDay(ZoneOffset.UTC).toInstant().minus(ENDING_EARLY))
                 .orElse(Instant.MAX);
-    }
-
-    /** Whether users are on a CDN whose contract ends. They may be waiting for their first step. */
-    public boolean usersOnEndingCdn() {
-        for (TargetSpec target : name.targets()) {
-            if (reached(leavesAt(spec.cdn(target.cdn())))
-                    && regions.stream()
-                            .anyMatch(region -> target(region, target.cdn()).heldBp() > 0)) {
-                return true;
-            }
-        }
-        return false;
-    }
-
-    /** When the next CDN starts to lose users because of its end date. */
-    public static Instant nextEnd(Spec spec, NameSpec name, Instant now) {
-        Instant next = Instant.MAX;
-        for (TargetSpec target : name.targets()) {
-            Instant at = leavesAt(spec.cdn(target.cdn()));
-            next = at.isAfter(now) && at.isBefore(next) ? at : next;
-        }
-        return next;
     }
 
     /** CDNs that have users in a region but are no longer targets of the name. */

@@ -403,6 +403,17 @@ record Target(Situation situation, RegionId region, CdnId cdn) {
                         .isEmpty();
     }
 
+    /** The numbers of probes decide only about targets that have users and fail, or that users may return to. */
+    boolean numbersDecideNothing() {
+        return (leaving() || sorryPage()) ? heldBp() == 0 : in() && healthy() && !TargetComparison.hasErrors(verdict());
+    }
+
+    /** Whether users returned so recently that another failure is a relapse. */
+    boolean justBack() {
+        return !situation.reached(
+                remembered().relapses().backAt().plus(situation.failback().holdDownMax()));
+    }
+
     /** Why it may not get more users; empty when it may. */
     Optional<String> barred() {
         return spec().veto()

@@ -152,9 +152,7 @@ public final class TargetMemory {
 
     /** Whether a partial fault is a relapse. A CDN that fails only under load looks healthy as soon as it has no users. */
     private boolean allLeaveAgain(Target target) {
-        return afterBp(target) == 0
-                && !target.ending()
-                && target.remembered().relapses().justBack(failback, now);
+        return afterBp(target) == 0 && !target.ending() && target.justBack();
     }
 
     private boolean loses(Target target, Why why) {
@@ -175,8 +173,8 @@ public final class TargetMemory {
     /** Users have left it, or would not be sent to it, because it fails. */
     private StateWithRelapses failed(Target target) {
         StateWithRelapses remembered = target.remembered();
-        boolean returned = remembered.relapses().justBack(failback, now);
-        boolean relapse = returned || (remembered.afterFault() && !(remembered.state() instanceof TargetState.Eased));
+        boolean relapse =
+                target.justBack() || (remembered.afterFault() && !(remembered.state() instanceof TargetState.Eased));
         StateWithRelapses counted =
                 relapse ? remembered.with(remembered.relapses().oneMore(now)) : remembered;
         return counted.with(new TargetState.Out(

@@ -180,11 +180,6 @@ public sealed interface TargetState {
             return penalty == 0 ? this : new Relapses(penaltyAt(since), now, backAt);
         }
 
-        /** Whether users returned so recently that another failure is a relapse. */
-        boolean justBack(FailbackSpec failback, Instant now) {
-            return now.isBefore(backAt.plus(failback.holdDownMax()));
-        }
-
         Relapses upTo(Instant now) {
             return new Relapses(penalty, ClockSkewGuard.happened(at, now), ClockSkewGuard.happened(backAt, now));
         }

@@ -5,7 +5,6 @@ import dev.trimtab.core.intervention.Intervention.Freeze.Scope;
 import dev.trimtab.core.intervention.Interventions;
 import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.plan.Move;
-import dev.trimtab.core.plan.NextMove;
 import dev.trimtab.core.plan.Plan;
 import dev.trimtab.core.plan.PlanReasons;
 import dev.trimtab.core.plan.Planner;
@@ -196,7 +195,7 @@ public final class Decider {
         Situation situation = input.situation();
         boolean same = decision.keeps()
                 && input.context().unwritableProviders().equals(before.context().unwritableProviders())
-                && NextMove.noneSince(before.situation(), situation);
+                && situation.decidesLike(before.situation());
         return same
                 ? Optional.of(
                         new Outcome(decision.at(situation.now(), situation.verdicts()), Optional.empty(), situation))

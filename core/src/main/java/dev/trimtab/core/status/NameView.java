@@ -8,6 +8,7 @@ import dev.trimtab.core.name.ProviderId;
 import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.plan.ShareDivision;
 import dev.trimtab.core.plan.Situation;
+import dev.trimtab.core.plan.StepClock;
 import dev.trimtab.core.plan.TargetState;
 import dev.trimtab.core.plan.TargetStates;
 import dev.trimtab.core.port.PlanStore;
@@ -84,7 +85,7 @@ public record NameView(
                         division,
                         round.signals(),
                         round.gates(),
-                        round.at())
+                        new StepClock(round.at()))
                 .withRememberedSlowness();
     }
 

@@ -312,7 +312,7 @@ final class PlanBench {
                         division,
                         signals(),
                         new TreeMap<>(),
-                        now)
+                        new StepClock(now))
                 .withPresentStates();
     }
 

@@ -7,6 +7,7 @@ import dev.trimtab.core.intervention.Intervention;
 import dev.trimtab.core.intervention.Interventions;
 import dev.trimtab.core.plan.Move;
 import dev.trimtab.core.plan.Situation;
+import dev.trimtab.core.plan.StepClock;
 import dev.trimtab.core.safety.Decision.Disposition;
 import dev.trimtab.core.spec.Automation;
 import java.time.Duration;
@@ -87,7 +88,7 @@ class DeciderTest {
                 seen.division(),
                 seen.signals(),
                 seen.gates(),
-                seen.now());
+                new StepClock(seen.now()));
         Decision decision = Decider.decide(new Decider.Input(situation, List.of(), input.context(), approved, fence))
                 .decision();
         assertThat(decision.move()).isEqualTo(move);

@@ -20,6 +20,7 @@ import dev.trimtab.core.plan.Planner;
 import dev.trimtab.core.plan.ShareDivision;
 import dev.trimtab.core.plan.Situation;
 import dev.trimtab.core.plan.StateWithRelapses;
+import dev.trimtab.core.plan.StepClock;
 import dev.trimtab.core.plan.TargetMemory;
 import dev.trimtab.core.plan.TargetState;
 import dev.trimtab.core.plan.TargetStates;
@@ -264,7 +265,7 @@ class DecisionProperties {
                         old.division(),
                         old.signals(),
                         old.gates(),
-                        old.now())
+                        new StepClock(old.now()))
                 .withPresentStates();
     }
 
@@ -310,7 +311,7 @@ class DecisionProperties {
                         limited && random.nextInt(8) == 0 ? ShareDivision.ONE_OF : ShareDivision.WEIGHTS,
                         LoadSignals.NONE,
                         new TreeMap<>(),
-                        T0)
+                        new StepClock(T0))
                 .withPresentStates();
     }
 

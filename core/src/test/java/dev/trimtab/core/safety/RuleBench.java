@@ -15,6 +15,7 @@ import dev.trimtab.core.plan.Move;
 import dev.trimtab.core.plan.Plan;
 import dev.trimtab.core.plan.ShareDivision;
 import dev.trimtab.core.plan.Situation;
+import dev.trimtab.core.plan.StepClock;
 import dev.trimtab.core.plan.TargetStates;
 import dev.trimtab.core.safety.SafetyContext.Condition;
 import dev.trimtab.core.safety.SafetyContext.ProviderProgress;
@@ -130,7 +131,7 @@ public final class RuleBench {
                 division,
                 signals,
                 new TreeMap<>(),
-                NOW);
+                new StepClock(NOW));
         return new SafetyReview.Input(
                 situation,
                 current,

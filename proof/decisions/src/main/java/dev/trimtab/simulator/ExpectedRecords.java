@@ -12,6 +12,7 @@ import dev.trimtab.core.plan.Plan;
 import dev.trimtab.core.plan.Planner;
 import dev.trimtab.core.plan.ShareDivision;
 import dev.trimtab.core.plan.Situation;
+import dev.trimtab.core.plan.StepClock;
 import dev.trimtab.core.plan.TargetStates;
 import dev.trimtab.core.plan.Why;
 import dev.trimtab.core.records.RecordSet;
@@ -210,7 +211,7 @@ final class ExpectedRecords {
                 ShareDivision.WEIGHTS,
                 signals,
                 new TreeMap<>(),
-                world.now());
+                new StepClock(world.now()));
         Planner planner = new Planner(situation);
         // Without enough capacity, users stay where they are.
         return planner.propose(Why.FIRST, Planner.Refused.NOTHING)

@@ -10,6 +10,7 @@ import dev.trimtab.core.observe.Report;
 import dev.trimtab.core.plan.Move;
 import dev.trimtab.core.plan.Plan;
 import dev.trimtab.core.plan.Situation;
+import dev.trimtab.core.plan.StepClock;
 import dev.trimtab.core.records.Publication;
 import dev.trimtab.core.records.RecordSet;
 import dev.trimtab.core.records.Snapshot;
@@ -273,7 +274,7 @@ final class InjectedFaults {
                 name.division(),
                 round.signals(),
                 new TreeMap<>(),
-                at);
+                new StepClock(at));
         SafetyReview.Input input = new SafetyReview.Input(
                 situation,
                 situation.current(),
