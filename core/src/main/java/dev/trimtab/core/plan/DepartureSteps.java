@@ -3,6 +3,7 @@ package dev.trimtab.core.plan;
 import dev.trimtab.core.intervention.Intervention;
 import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.name.Shares;
+import dev.trimtab.core.plan.Departures.Departure;
 import dev.trimtab.core.plan.Planner.Proposal;
 import dev.trimtab.core.plan.Planner.Refused;
 import dev.trimtab.core.spec.Automation;
@@ -33,11 +34,11 @@ record DepartureSteps(
     /** Smaller moves wait. */
     private static final int MOVE_MIN_BP = 100;
 
-    Optional<Proposal> propose(List<Users> asked, Refused refused) {
+    Optional<Proposal> propose(List<Departure> asked, Refused refused) {
         Plan base = goals.base(refused);
         // In base, some of these users may have left already, to make room for those of a removed CDN.
         List<Users> leaving =
-                asked.stream().map(users -> users.remainingIn(base)).toList();
+                asked.stream().map(due -> due.users().remainingIn(base)).toList();
         CapacityLimits room =
                 (why == Why.RELIEF ? forRelief(base, leaving, refused) : limits).and(refused.shortening());
         Allocation allocation = new Allocation(situation, room, base).with(use(leaving));
@@ -72,7 +73,12 @@ record DepartureSteps(
                                 && !allocation.shares(region).equals(base.in(region)))
                 .forEach(region ->
                         notes.accept(region, "users make room for those who leave a target in another region"));
-        withoutRoom.forEach(users -> noteLackOfRoom(users.source(), base, plan, allocation));
+        for (Users users : withoutRoom) {
+            noteLackOfRoom(users.source(), base, plan, allocation);
+            asked.stream()
+                    .filter(due -> due.users().source().equals(users.source()))
+                    .forEach(due -> due.passedOver().ifPresent(why -> notes.accept(users.region(), why)));
+        }
         return Proposal.of(situation, why, base, plan, false).map(moves -> moves.withPaused(paused));
     }
 

@@ -4,6 +4,7 @@ import dev.trimtab.core.name.RegionId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -21,13 +22,14 @@ sealed interface Departures permits Failovers, Drains, PartialMoves {
     /**
      * @param users who should leave, and where they may go; they stay when that is empty
      * @param stays why they stay; empty when they may go
+     * @param passedOver why other targets do not take those who find no room
      */
-    record Departure(Users users, Optional<String> stays) {
+    record Departure(Users users, Optional<String> stays, Optional<String> passedOver) {
         /** Some users of a target who may go to others. Where there are none, a reason makes them a departure that waits. */
         static Optional<Departure> of(Target from, int bp, Ranking to, Supplier<Optional<String>> reason) {
             Optional<String> stays = to.isEmpty() ? reason.get() : Optional.empty();
             return bp > 0 && (!to.isEmpty() || stays.isPresent())
-                    ? Optional.of(new Departure(new Users(from, bp, to), stays))
+                    ? Optional.of(new Departure(new Users(from, bp, to), stays, Optional.empty()))
                     : Optional.empty();
         }
     }
@@ -50,6 +52,26 @@ sealed interface Departures permits Failovers, Drains, PartialMoves {
             }
         }
         return all;
+    }
+
+    /**
+     * All users of a target, who go to the targets that a guard allows.
+     *
+     * @param keeps how the sentence begins if they stay
+     * @param candidates the targets whose holds are worth naming
+     */
+    default Optional<Departure> guarded(Target from, Guard guard, String keeps, Predicate<Target> candidates) {
+        Guard excluded = destinations()::excluded;
+        List<Target> others =
+                targets().filter(to -> !to.equals(from) && candidates.test(to)).toList();
+        Users users = new Users(from, from.heldBp(), destinations().safestFirst(guard::allows));
+        if (users.mayMove()) {
+            // The reasons of the region name drains, vetoes and gates already.
+            Optional<String> passedOver = guard.holdsOf(others.stream().filter(excluded::allows));
+            return Optional.of(new Departure(users, Optional.empty(), passedOver));
+        }
+        String holds = excluded.and(guard).holdsOf(others.stream()).orElse("no other target works");
+        return Optional.of(new Departure(users, Optional.of(keeps + ": " + holds), Optional.empty()));
     }
 
     default Stream<Target> targets() {

@@ -7,6 +7,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
@@ -64,7 +65,7 @@ record Destinations(Situation situation, RegionId region, Planner.Refused refuse
         List<Target> all = situation
                 .targets(region)
                 .filter(may)
-                .filter(to -> !refused.refuses(to) && to.barred().isEmpty() && (!to.drained() || to.lastResort()))
+                .filter(to -> excluded(to).isEmpty())
                 .toList();
         Map<Place, List<Target>> byPlace = all.stream()
                 .collect(Collectors.groupingBy(
@@ -90,6 +91,14 @@ record Destinations(Situation situation, RegionId region, Planner.Refused refuse
             }
         });
         return new Ranking(groups);
+    }
+
+    /** The first guard of every move: the configuration, an operator or a safety rule keeps users from the target. */
+    Optional<String> excluded(Target to) {
+        return to.barred()
+                .or(() -> Guard.when(to.drained() && !to.lastResort(), () -> "it is drained"))
+                .or(() -> Guard.when(refused.refuses(to), () -> "a safety rule holds the move"))
+                .map(why -> to + (to.usable() ? " works, but" : "") + " may take no users (" + why + ")");
     }
 
     /** For users who all leave at once: within each group, targets with errors and those that are still returning come last. */

@@ -14,33 +14,31 @@ record Drains(Situation situation, RegionId region, Planner.Refused refused) imp
     public Optional<Departure> from(Target from) {
         return from.drain()
                 .filter(drain -> !from.lastResort())
-                .flatMap(drain -> Departure.of(
+                .flatMap(drain -> guarded(
                         from,
-                        from.heldBp(),
-                        takers(drain, from),
-                        () -> Optional.of(from + " is drained, but keeps " + from.shareInWords(from.heldBp()) + ": "
-                                + whyStay(drain, from))));
+                        to -> holds(drain, from, to),
+                        from + " is drained, but keeps " + from.shareInWords(from.heldBp()),
+                        to -> !to.unhealthy() && (!to.sorryPage() || !from.edge())));
     }
 
-    private static String whyStay(Intervention.Drain drain, Target from) {
-        return from.others()
-                .filter(to -> !to.drained() && awaitsVerdict(drain, from, to))
-                .findFirst()
-                .map(to -> to
-                        + (to.mayStillFail()
-                                ? " has not been seen to work since it failed"
-                                : " has no verdict, and only a new drain goes on without one"))
-                .orElse("no other target may take users");
-    }
-
-    private Ranking takers(Intervention.Drain drain, Target from) {
-        return destinations()
-                .safestFirst(to -> to.sorryPage()
-                        ? replacesOrigin(to, from)
-                        : !worseForDrained(to, from)
-                                && !awaitsVerdict(drain, from, to)
-                                && (drain.overridesLiveEdge() || !bringsManyErrors(from, to))
-                                && !badDetour(from, to));
+    private Optional<String> holds(Intervention.Drain drain, Target from, Target to) {
+        if (to.sorryPage()) {
+            return Guard.when(
+                    !replacesOrigin(to, from),
+                    () -> "the sorry page " + to
+                            + " takes users only when all other targets have failed for sorryAfter");
+        }
+        return worseForDrained(to, from)
+                .or(() -> Guard.when(
+                        awaitsVerdict(drain, from, to),
+                        () -> to
+                                + (to.mayStillFail()
+                                        ? " has not been seen to work since it failed"
+                                        : " has no verdict, and only a new drain goes on without one")))
+                .or(() -> Guard.when(
+                        !drain.overridesLiveEdge() && bringsManyErrors(from, to), () -> to + " has many errors"))
+                .or(() -> Guard.when(
+                        badDetour(from, to), () -> to + " is no replacement for an edge that a safety rule holds"));
     }
 
     /** Whether all targets but drained origins have been down for as long as the sorry page requires. */
@@ -76,19 +74,20 @@ record Drains(Situation situation, RegionId region, Planner.Refused refused) imp
     }
 
     /**
-     * Whether drained users would be worse off. An edge with ORIGIN_FAULT may take those who get errors, too. If it is down, it
+     * Why drained users would be worse off. An edge with ORIGIN_FAULT may take those who get errors, too. If it is down, it
      * takes them only while nothing works: an outage of the origin may hide its own.
      */
-    private boolean worseForDrained(Target to, Target from) {
+    private Optional<String> worseForDrained(Target to, Target from) {
         Failovers failovers = new Failovers(situation, region, refused);
         if (!to.is(Verdict.State.ORIGIN_FAULT) || from.sorryPage()) {
-            return to.unhealthy()
-                    || (from.is(Verdict.State.ORIGIN_FAULT)
-                            && failovers.edgesAwaitedUntil(to).isPresent());
+            return Guard.when(to.unhealthy(), () -> to + " is unhealthy")
+                    .or(() -> failovers.edgesAwaited(to).filter(any -> from.is(Verdict.State.ORIGIN_FAULT)));
         }
         boolean nothingWorks =
                 failovers.failsNearlyAlways(from.verdict()) && targets().noneMatch(Target::usable);
-        return from.usable() || (to.verdict().evidence().last().nearlyAllFailed() && !nothingWorks);
+        return Guard.when(
+                from.usable() || (to.verdict().evidence().last().nearlyAllFailed() && !nothingWorks),
+                () -> to + " fails, probably because its origin does");
     }
 
     /**

@@ -9,9 +9,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Where the users of failed targets go in one region, and those of a sorry page that is no longer needed. */
@@ -38,13 +36,13 @@ record Failovers(Situation situation, RegionId region, Planner.Refused refused) 
             return Departure.of(
                     from, from.heldBp(), destinations().ranked(sorryPageOrBetter(from.verdict())), Optional::empty);
         }
-        return from.unhealthy() ? failover(from) : Optional.empty();
+        return from.unhealthy() && from.heldBp() > 0 ? failover(from) : Optional.empty();
     }
 
     private Optional<Departure> fromSorryPage(Target page) {
         Ranking to = destinations()
                 .ranked(
-                        other -> (mostlyWorks(other) && edgesAwaitedUntil(other).isEmpty())
+                        other -> (mostlyWorks(other) && edgesAwaited(other).isEmpty())
                                 || (betterThanNothing(other)
                                         && mostPass(other.verdict().evidence().present())),
                         other -> other.in()
@@ -56,19 +54,16 @@ record Failovers(Situation situation, RegionId region, Planner.Refused refused) 
                 to,
                 () -> targets()
                         .filter(Failovers::mostlyWorks)
-                        .flatMap(origin -> edgesAwaitedUntil(origin)
-                                .map(until ->
-                                        page + " keeps " + page.shareInWords(page.heldBp()) + PlanReasons.until(until)
-                                                + ": " + origin + " works again, and an edge may follow")
-                                .stream())
-                        .findFirst());
+                        .flatMap(origin -> edgesAwaited(origin).stream())
+                        .findFirst()
+                        .map(why -> page + " keeps " + page.shareInWords(page.heldBp()) + ": " + why));
     }
 
     /**
-     * Until when an origin that has just recovered gets no users of a sorry page or a drain, because an edge is about to
-     * recover, too. From the origin, they would return to it only in steps. Empty for other targets.
+     * Holds an origin that has just recovered, for users of a sorry page or a drain, while an edge is about to
+     * recover, too. From the origin, they would return to it only in steps.
      */
-    Optional<Instant> edgesAwaitedUntil(Target origin) {
+    Optional<String> edgesAwaited(Target origin) {
         if (origin.edge() || origin.weight() > 0) {
             return Optional.empty();
         }
@@ -81,7 +76,9 @@ record Failovers(Situation situation, RegionId region, Planner.Refused refused) 
                             : errorsCachedUntil(edge.verdict(), origin).stream();
                 })
                 .max(Instant::compareTo)
-                .flatMap(situation::pending);
+                .flatMap(situation::pending)
+                .map(end ->
+                        origin + " works again, but users wait" + PlanReasons.until(end) + " for an edge to follow");
     }
 
     /** Empty unless the edge began to fail during an outage of this origin, which has no users. */
@@ -152,37 +149,69 @@ record Failovers(Situation situation, RegionId region, Planner.Refused refused) 
         if (waits.isPresent()) {
             return Departure.of(from, from.heldBp(), Ranking.NONE, () -> waits);
         }
-        Predicate<Target> better = sorryPageOrBetter(failing)
-                .or(other -> !other.sorryPage()
-                        && situation.reached(other.returns().takesFailoverFrom())
-                        && (TargetComparison.clearlyBetter(failing, other.verdict())
-                                || (onlyChoice(other)
-                                        && TargetComparison.betterInMostNetworks(failing, other.verdict())))
-                        && originWaitsUntil(failing, other).isEmpty());
-        Predicate<Target> unproven = other -> lacksProof(failing, other);
-        Ranking groups = destinations().ranked(unproven.or(better));
-        List<Target> order = groups.all().toList();
-        List<Target> ready = order.stream()
-                .takeWhile(to -> awaitedEdge(failing, order, to).isEmpty())
-                .toList();
-        Optional<Target> awaited =
-                order.stream().skip(ready.size()).findFirst().flatMap(to -> awaitedEdge(failing, order, to));
-        Predicate<Target> takes = unproven.negate().and(ready::contains);
+        Guard helps = helps(failing);
+        Ranking hoped = destinations().ranked(to -> lacksProof(failing, to) || helps.allows(to));
+        Guard inOrder = helps.and(afterAwaitedEdge(failing, hoped.all().toList()));
         // With one answer, all users go to an edge even if it is too small, see DepartureSteps.overloaded.
-        boolean toEdge = situation.oneAnswer() && ready.stream().anyMatch(takes.and(Target::edge));
+        boolean toEdge = situation.oneAnswer() && hoped.all().anyMatch(to -> to.edge() && inOrder.allows(to));
         // Not earlier, or users would follow a flapping CDN back and forth.
         boolean lasting = (from.longDead() && failsNearlyAlways(failing))
                 || targets().anyMatch(page -> sorryPageDue(page, failing));
-        Ranking to = destinations()
-                .safestFirst(
-                        takes.or(other -> lasting && betterThanNothing(other)).and(other -> !toEdge || other.usable()));
-        Optional<String> reports =
-                to.isEmpty() || groups.isEmpty() ? Optional.empty() : NewOutage.awaitedReports(from, groups.best());
-        return Departure.of(
-                from,
-                from.heldBp(),
-                reports.isPresent() ? Ranking.NONE : to,
-                () -> Optional.of(keeps + reports.orElseGet(() -> whyStay(from, awaited))));
+        Guard guard = inOrder.unless(to -> lasting && betterThanNothing(to))
+                .and(to -> Guard.when(toEdge && !to.usable(), () -> "a working edge comes before " + to));
+        Optional<Departure> departure =
+                guarded(from, guard, keeps, to -> !to.verdict().state().fails());
+        Optional<String> reports = departure
+                .filter(due -> due.users().mayMove() && !hoped.isEmpty())
+                .flatMap(due -> NewOutage.awaitedReports(from, hoped.best()));
+        return reports.isPresent()
+                ? Departure.of(from, from.heldBp(), Ranking.NONE, () -> reports.map(text -> keeps + text))
+                : departure;
+    }
+
+    /** The guards that compare a target with the failing one. */
+    private Guard helps(Verdict failing) {
+        Guard better = to -> to.sorryPage()
+                ? sorryPageWaits(to, failing)
+                : notBetter(failing, to).or(() -> failedLately(to)).or(() -> originWaits(failing, to));
+        return better.unless(sorryPageOrBetter(failing));
+    }
+
+    private Optional<String> notBetter(Verdict failing, Target to) {
+        Verdict other = to.verdict();
+        if (TargetComparison.clearlyBetter(failing, other)
+                || (onlyChoice(to) && TargetComparison.betterInMostNetworks(failing, other))) {
+            return Optional.empty();
+        }
+        CdnId from = failing.target().cdn();
+        return Optional.of(
+                other.proof().covers(from)
+                        ? to + " is not clearly better (" + failed(other) + " latest probes failed there, "
+                                + failed(failing) + " at " + from + ")"
+                        : to + " is not proven to work (" + other.proof().sentence(to.cdn(), from) + ")");
+    }
+
+    private static String failed(Verdict verdict) {
+        ProbeCounts probes = verdict.evidence().last();
+        return probes.failed() + " of " + probes.probes();
+    }
+
+    private Optional<String> failedLately(Target to) {
+        return situation
+                .pending(to.returns().takesFailoverFrom())
+                .map(end -> to + " has just failed too, and takes no users" + PlanReasons.until(end));
+    }
+
+    /** A sorry page that {@link #sorryPageOrBetter} does not allow is always held. */
+    private Optional<String> sorryPageWaits(Target page, Verdict failing) {
+        if (!failsNearlyAlways(failing)) {
+            return Optional.of("the sorry page " + page + " takes users only when nearly all requests fail");
+        }
+        return Optional.of("the sorry page " + page + " waits"
+                + situation
+                        .pending(sorryPageAt(page, failing))
+                        .map(end -> PlanReasons.until(end) + " (sorryAfter)")
+                        .orElse(" for the next probe of a target that may work"));
     }
 
     /** Whether it is an edge, and no other target works. */
@@ -190,39 +219,8 @@ record Failovers(Situation situation, RegionId region, Planner.Refused refused) 
         return to.edge() && to.others().noneMatch(other -> other.usable() && !other.drained());
     }
 
-    /** The end of the sentence that begins with the share that a failing target keeps. */
-    private String whyStay(Target from, Optional<Target> awaited) {
-        Function<Target, String> proof = other -> other.verdict().proof().sentence(other.cdn(), from.cdn());
-        List<Target> others = from.others().toList();
-        if (!others.isEmpty()
-                && others.stream()
-                        .noneMatch(other ->
-                                other.usable() && other.verdict().proof().covers(from.cdn()))) {
-            return " of the users, because no other target is proven to work ("
-                    + others.stream().map(proof).collect(Collectors.joining("; ")) + ")";
-        }
-        if (awaited.isPresent()) {
-            return " until the next probe of " + awaited.get() + ", which may serve users better ("
-                    + proof.apply(awaited.get()) + ")";
-        }
-        for (Target other : others) {
-            if (TargetComparison.clearlyBetter(from.verdict(), other.verdict())
-                    && (other.drained() || other.barred().isPresent())) {
-                return ": " + other + " works, but may take no users ("
-                        + other.barred().orElse("it is drained") + ")";
-            }
-        }
-        return others.stream()
-                .flatMap(other -> originWaitsUntil(from.verdict(), other).stream())
-                .findFirst()
-                .map(until -> PlanReasons.until(until)
-                        + " if its outage lasts: the origin may cause the errors, or another edge may prove better")
-                .orElse(": no other target is clearly better");
-    }
-
-    /** Until when a better origin gets no users yet; empty for other targets. */
-    private Optional<Instant> originWaitsUntil(Verdict failing, Target to) {
-        if (to.edge() || !TargetComparison.clearlyBetter(failing, to.verdict())) {
+    private Optional<String> originWaits(Verdict failing, Target to) {
+        if (to.edge()) {
             return Optional.empty();
         }
         Stream<Verdict> edges = targets()
@@ -234,7 +232,9 @@ record Failovers(Situation situation, RegionId region, Planner.Refused refused) 
                         TargetComparison.originWaitsUntil(failing, to.verdict(), edges), errorsCachedUntil(failing, to))
                 .flatMap(Optional::stream)
                 .max(Instant::compareTo)
-                .flatMap(situation::pending);
+                .flatMap(situation::pending)
+                .map(end -> to + " takes no users" + PlanReasons.until(end)
+                        + ", because the origin may cause the errors, or another edge may prove better");
     }
 
     /** Whether a working edge lacks only its proof. */
@@ -242,6 +242,14 @@ record Failovers(Situation situation, RegionId region, Planner.Refused refused) 
         return other.edge()
                 && situation.reached(other.returns().takesFailoverFrom())
                 && TargetComparison.unproven(failing, other.verdict());
+    }
+
+    /** Holds the first target that waits for an {@link #awaitedEdge}, and all that come after it. */
+    private Guard afterAwaitedEdge(Verdict failing, List<Target> order) {
+        return to -> order.subList(0, order.indexOf(to) + 1).stream()
+                .flatMap(one -> awaitedEdge(failing, order, one).stream())
+                .findFirst()
+                .map(edge -> to + " waits for the next probe of " + edge + ", which may serve users better");
     }
 
     /**
@@ -292,9 +300,11 @@ record Failovers(Situation situation, RegionId region, Planner.Refused refused) 
 
     /** Whether a target has failed for as long as this sorry page requires. */
     boolean sorryPageDue(Target page, Verdict failing) {
-        return page.sorryPage()
-                && failsNearlyAlways(failing)
-                && situation.reached(outageBegan(failing).plus(page.spec().sorryAfter()));
+        return page.sorryPage() && failsNearlyAlways(failing) && situation.reached(sorryPageAt(page, failing));
+    }
+
+    private Instant sorryPageAt(Target page, Verdict failing) {
+        return outageBegan(failing).plus(page.spec().sorryAfter());
     }
 
     /** Verdicts begin anew after a time without a quorum. The outage does not, unless a probe has passed. */

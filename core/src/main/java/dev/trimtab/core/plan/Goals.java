@@ -99,7 +99,7 @@ final class Goals {
             return Shares.WHOLE;
         }
         int step = Math.max(failback.stepMaxBp(), justBack ? 0 : to.heldBp());
-        return Math.max(to.configuredBp(), to.heldBp() + (pauses() ? 0 : step));
+        return Math.max(to.configuredBp(), to.heldBp() + (pause().isPresent() ? 0 : step));
     }
 
     /** A return without a fault is not remembered once it is complete. The last change tells whether a step was just taken. */
@@ -114,13 +114,13 @@ final class Goals {
                 && !situation.anyStandsIn(to.region());
     }
 
-    /** Whether a target is away, and the last change is more recent than the pause between steps. */
-    boolean pauses() {
-        return !situation.targetStates().allIn()
-                && situation
-                        .changed()
-                        .flatMap(last -> situation.pauseEnds(last.at()))
-                        .isPresent();
+    /** While a target is away, the others get its users in steps. Says when the pause since the last change ends. */
+    Optional<String> pause() {
+        return situation
+                .changed()
+                .filter(any -> !situation.targetStates().allIn())
+                .flatMap(last -> situation.pauseEnds(last.at()))
+                .map(end -> "the pause between steps lasts" + PlanReasons.until(end));
     }
 
     /**
@@ -193,24 +193,58 @@ final class Goals {
                 && to.situation().limits().of(to).isEmpty();
     }
 
-    /** The largest share of a target without a return. A standby takes the users of an origin in steps. */
-    int mayGain(Target to) {
-        int byHealth = to.in() ? to.returns().limitByHealthBp() : 0;
-        return byHealth == 0 ? 0 : Math.min(byHealth, mayGainIfHealthy(to));
+    /**
+     * The largest share that a target may get.
+     *
+     * @param why it gets no more; empty if that needs no explanation
+     */
+    record Cap(int bp, Optional<String> why) {
+        static Cap at(int bp, String why) {
+            return new Cap(bp, Optional.of(why));
+        }
+
+        Cap orLess(Cap other) {
+            return other.bp < bp ? other : this;
+        }
     }
 
-    private int mayGainIfHealthy(Target to) {
-        if (whyNoGain(to).isPresent() || NewOutage.missingProof(to).isPresent()) {
-            return 0;
+    /** The cap of a target without a return. */
+    Cap cap(Target to) {
+        if (!to.in()) {
+            return new Cap(0, Optional.empty());
+        }
+        if (to.healthy()) {
+            return capIfHealthy(to);
+        }
+        Cap byHealth = new Cap(
+                to.returns().limitByHealthBp(),
+                Guard.when(to.usable(), () -> "it is degraded: " + to.verdict().reason()));
+        return byHealth.bp == 0 ? byHealth : byHealth.orLess(capIfHealthy(to));
+    }
+
+    private Cap capIfHealthy(Target to) {
+        Optional<String> waits = SignalGate.holds(to)
+                .filter(why -> strandedBp(to) == 0)
+                .or(to.returns()::networkFault)
+                .or(() -> NewOutage.missingProof(to));
+        if (waits.isPresent()) {
+            return new Cap(0, waits);
         }
         if (to.weight() == 0) {
-            boolean relievesOrigin = to.edge() && situation.originStandsIn(to.region()) && !pauses();
-            return relievesOrigin ? to.heldBp() + failback.stepMaxBp() : to.warmBp();
+            // A standby takes the users of an origin in steps.
+            boolean relievesOrigin = to.edge() && situation.originStandsIn(to.region());
+            Optional<String> pause = pause().filter(any -> relievesOrigin);
+            return new Cap(relievesOrigin && pause.isEmpty() ? to.heldBp() + failback.stepMaxBp() : to.warmBp(), pause);
         }
         // With one answer, any gain moves all users.
-        int own = situation.oneAnswer() ? 0 : to.configuredBp();
-        int most = worseForDisplaced(to) ? own : trustedBp(to);
-        return SignalGate.errors(to).isPresent() ? Math.min(most, to.heldBp() + strandedBp(to)) : most;
+        Cap most = worseForDisplaced(to)
+                ? Cap.at(
+                        situation.oneAnswer() ? 0 : to.configuredBp(),
+                        "it has more errors than the target that they would leave")
+                : new Cap(trustedBp(to), pause());
+        return SignalGate.errors(to)
+                .map(why -> most.orLess(Cap.at(to.heldBp() + strandedBp(to), why)))
+                .orElse(most);
     }
 
     /** Whether users have left a target with a weight in this one's region. */
@@ -227,11 +261,6 @@ final class Goals {
                                         || (!from.standsIn()
                                                 && TargetComparison.failedMoreInWindow(to.verdict(), from.verdict())))
                                 && from.heldBp() > from.shareIn(shares().plan()));
-    }
-
-    /** Why signals or one network keep a target in use from getting more users. */
-    Optional<String> whyNoGain(Target to) {
-        return SignalGate.holds(to).filter(why -> strandedBp(to) == 0).or(to.returns()::networkFault);
     }
 
     /**

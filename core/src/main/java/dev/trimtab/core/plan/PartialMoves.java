@@ -10,7 +10,7 @@ import java.util.Comparator;
 import java.util.Optional;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** How many users leave a target that fails partly, is slow or whose contract ends, in one region, and where they go. */
@@ -113,15 +113,20 @@ record PartialMoves(Situation situation, RegionId region, Planner.Refused refuse
         Predicate<Target> better = to -> !(to.ending() && from.verdict().slowOnly())
                 && (TargetComparison.gains(from.verdict(), to.verdict())
                         || TargetComparison.likelyGain(from.verdict(), to.verdict()));
-        Optional<String> waits = latencyWaits(from);
-        Predicate<Target> takes =
-                better.and(to -> waits.isEmpty() && doubt(from, to).isEmpty());
+        Guard guard = to -> doubt(from, to).or(() -> latencyWaits(from));
+        return reduce(from, reducedBp(from), better, guard, holds -> holds)
+                .or(() -> toOtherStandby(from, better.and(guard::allows)));
+    }
+
+    private Optional<Departure> toLaterContract(Target from) {
+        Guard guard = this::notReady;
         return reduce(
-                        from,
-                        reducedBp(from),
-                        takes,
-                        () -> firstDoubt(from, better).or(() -> waits))
-                .or(() -> toOtherStandby(from, takes));
+                from,
+                endingBp(from),
+                to -> to.outlasts(from),
+                guard.unless(any -> from.lastDayBegun()),
+                holds -> Optional.of(from.endOfContract() + ", but "
+                        + holds.orElse("no CDN that ends later is healthy and ready for users")));
     }
 
     private Optional<Departure> relief(Target from) {
@@ -129,26 +134,27 @@ record PartialMoves(Situation situation, RegionId region, Planner.Refused refuse
             return Optional.empty();
         }
         Optional<Departure> forFault = gains(from) || joins(from) ? toBetterTarget(from) : Optional.empty();
-        Optional<Departure> forContract = from.ending()
-                ? reduce(from, endingBp(from), to -> replaces(to, from), () -> Optional.of(whyNotReplaced(from)))
-                : Optional.empty();
+        Optional<Departure> forContract = from.ending() ? toLaterContract(from) : Optional.empty();
         // If both reasons apply, the one that moves more users counts.
         return Stream.concat(forFault.stream(), forContract.stream())
                 .max(Comparator.comparingInt(
                         one -> one.stays().isPresent() ? 0 : one.users().bp()));
     }
 
+    /** @param whyNot makes the reason of the guard's holds; without one, nothing waits */
     private Optional<Departure> reduce(
-            Target from, int keepsBp, Predicate<Target> takes, Supplier<Optional<String>> whyNot) {
+            Target from, int keepsBp, Predicate<Target> suitable, Guard guard, UnaryOperator<Optional<String>> whyNot) {
+        Predicate<Target> candidate = to -> alternative(from, to) && suitable.test(to);
         return Departure.of(
                 from,
                 from.heldBp() - keepsBp,
                 destinations()
                         .ranked(
-                                to -> alternative(from, to) && takes.test(to),
+                                candidate.and(guard::allows),
                                 to -> takesByWeight(to)
                                         || (from.ending() && to.returns().mayGainEarly())),
-                () -> whyNot.get().map(why -> from + " gives up no users: " + why));
+                () -> whyNot.apply(guard.holdsOf(targets().filter(candidate)))
+                        .map(why -> from + " gives up no users: " + why));
     }
 
     /** {@link #reducedBp} leaves the users of a standby to a return. That takes many steps, so they move to a healthy standby meanwhile. */
@@ -158,39 +164,26 @@ record PartialMoves(Situation situation, RegionId region, Planner.Refused refuse
                         from,
                         0,
                         takes.and(to -> to.weight() == 0 && to.in() && to.healthy() && !to.ending()),
-                        Optional::empty)
+                        to -> Optional.empty(),
+                        holds -> holds)
                 : Optional.empty();
     }
 
-    private Optional<String> firstDoubt(Target from, Predicate<Target> better) {
-        return targets()
-                .filter(to -> alternative(from, to) && better.test(to))
-                .flatMap(to -> doubt(from, to).stream())
-                .findFirst();
-    }
-
-    private String whyNotReplaced(Target ending) {
-        return ending.endOfContract() + ", but "
-                + targets()
-                        .filter(to -> alternative(ending, to) && to.outlasts(ending))
-                        .flatMap(to -> to.returns().doubt().map(why -> to + " must wait because " + why).stream())
-                        .findFirst()
-                        .or(this::othersComeFirst)
-                        .orElse("no CDN that ends later is healthy and ready for users");
-    }
-
     /**
-     * Whether a target may take users of a CDN whose contract ends. Until its last day, there is time to wait for a healthy one,
+     * The guard for users of a CDN whose contract ends. Until its last day, there is time to wait for a healthy one,
      * and for the return to one that has failed.
      */
-    private boolean replaces(Target to, Target ending) {
-        boolean ready = (to.in()
-                        || (to.returning() && to.returns().open())
-                        || to.returns().mayGainEarly())
-                && to.returns().clean()
-                && situation.reached(to.returns().probedEnoughAt())
-                && to.returns().doubt().isEmpty();
-        return to.outlasts(ending) && ((ready && othersComeFirst().isEmpty()) || ending.lastDayBegun());
+    private Optional<String> notReady(Target to) {
+        ReturnConditions returns = to.returns();
+        boolean back = to.in() || (to.returning() && returns.open()) || returns.mayGainEarly();
+        return returns.doubt()
+                .map(why -> to + " must wait because " + why)
+                .or(this::othersComeFirst)
+                .or(() -> Guard.when(!back, () -> to + " waits for its own return"))
+                .or(() -> Guard.when(!returns.clean(), () -> to + " is slow or has errors"))
+                .or(() -> situation
+                        .pending(returns.probedEnoughAt())
+                        .map(end -> to + " needs more probes" + PlanReasons.until(end)));
     }
 
     /** Why the end of a contract waits: a failover or a drain needs the room, or the steps of a return take these users along. */

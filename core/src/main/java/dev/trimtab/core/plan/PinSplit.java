@@ -2,6 +2,7 @@ package dev.trimtab.core.plan;
 
 import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.name.Shares;
+import dev.trimtab.core.plan.Departures.Departure;
 import dev.trimtab.core.plan.Planner.Proposal;
 import dev.trimtab.core.plan.Planner.Refused;
 import java.util.Optional;
@@ -22,8 +23,10 @@ record PinSplit(Situation given, Situation situation) {
     }
 
     /** A healthy edge with most users of the split keeps them, and takes the others. */
-    Users joiningOthers(Users users) {
-        return users.preferring(to -> to.edge() && to.healthy() && 2 * to.shareIn(given.published()) >= Shares.WHOLE);
+    Departure joiningOthers(Departure due) {
+        Users users = due.users()
+                .preferring(to -> to.edge() && to.healthy() && 2 * to.shareIn(given.published()) >= Shares.WHOLE);
+        return new Departure(users, due.stays(), due.passedOver());
     }
 
     /** If nothing else moves the users of the split, its largest target gets all of them as soon as that does them no harm. */

@@ -115,6 +115,11 @@ public final class PlanReasons {
                 .targets(region)
                 .filter(page -> page.sorryPage() && shares.of(page.cdn()) < page.heldBp())
                 .forEach(page -> reasons.add("users leave the sorry page " + page));
+        situation
+                .current()
+                .ifPresent(plan -> situation.removed(plan.in(region)).stream()
+                        .filter(cdn -> shares.of(cdn) == 0)
+                        .forEach(cdn -> reasons.add(cdn + " is no longer a target")));
         reasons.addAll(notes);
         situation
                 .pin(region)

@@ -286,10 +286,10 @@ public final class Planner {
     // ---- users who leave a target
 
     private Optional<Proposal> leave(Why why, Refused refused) {
-        List<Users> leaving = new ArrayList<>();
+        List<Departures.Departure> leaving = new ArrayList<>();
         for (Departures.Departure departure : Departures.of(why, situation, refused)) {
             departure.stays().ifPresent(text -> note(departure.users().region(), text));
-            leaving.add(split.isPresent() ? split.get().joiningOthers(departure.users()) : departure.users());
+            leaving.add(split.isPresent() ? split.get().joiningOthers(departure) : departure);
         }
         return leaving.isEmpty()
                 ? Optional.empty()

@@ -5,6 +5,7 @@ import static dev.trimtab.core.plan.PlanReasons.until;
 import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.name.Shares;
 import dev.trimtab.core.observe.LoadSignals;
+import dev.trimtab.core.plan.Goals.Cap;
 import dev.trimtab.core.plan.Overflow.Recovered;
 import dev.trimtab.core.plan.Planner.Proposal;
 import dev.trimtab.core.plan.Planner.Refused;
@@ -13,7 +14,10 @@ import dev.trimtab.core.spec.SafetyRuleSpec;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
@@ -46,15 +50,16 @@ record Rebalancing(Situation situation, CapacityLimits limits, Goals goals, BiCo
     Optional<Proposal> propose(Refused refused) {
         Plan same = situation.published();
 
-        boolean returning = returning();
-        ToIntFunction<Target> most =
-                to -> refused.refuses(to) || returning || pause(to).isPresent() ? 0 : goals.mayGain(to);
+        Map<TargetStates.Key, Cap> caps = caps();
+        ToIntFunction<Target> most = to -> refused.refuses(to)
+                ? 0
+                : Objects.requireNonNull(caps.get(to.key())).bp();
         List<CapacityLimits.Limit> exceeded = limits.exceeded(same);
         // The usual case during an outage. It needs no goal, which is the costliest part of a decision.
         if (exceeded.isEmpty()
                 && situation.allTargets().stream()
                         .noneMatch(to -> to.heldBp() < Math.min(Shares.WHOLE, most.applyAsInt(to)))) {
-            noteWaits(same);
+            noteCaps(caps, same);
             return Optional.empty();
         }
         List<SafetyRuleSpec> rules = refused.shortening();
@@ -90,7 +95,7 @@ record Rebalancing(Situation situation, CapacityLimits limits, Goals goals, BiCo
                 : allowed;
         boolean asks = !worthAWrite.test(allowed) && worthAWrite.test(offered);
         Plan plan = asks ? offered : allowed;
-        noteWaits(plan);
+        noteCaps(caps, plan);
         noteFullTargets(exceeded, plan, asks);
         if (!worthAWrite.test(plan)) {
             return warming(refused, plan);
@@ -166,6 +171,18 @@ record Rebalancing(Situation situation, CapacityLimits limits, Goals goals, BiCo
                 .orElse(exact);
     }
 
+    /** The largest share of each target. */
+    private Map<TargetStates.Key, Cap> caps() {
+        Optional<String> returning = returnUnderWay();
+        Map<TargetStates.Key, Cap> caps = new TreeMap<>();
+        for (Target to : situation.allTargets()) {
+            Cap cap = goals.cap(to);
+            Optional<String> pause = cap.bp() > to.heldBp() ? returning.or(() -> pause(to)) : Optional.empty();
+            caps.put(to.key(), pause.isPresent() ? new Cap(0, pause) : cap);
+        }
+        return caps;
+    }
+
     /** Why a target gets no more users for a few minutes. */
     private Optional<String> pause(Target to) {
         return pauseAfterReturn(to)
@@ -208,18 +225,15 @@ record Rebalancing(Situation situation, CapacityLimits limits, Goals goals, BiCo
                 .filter(any -> recovers);
     }
 
-    /** Notes the targets in use that their health or their signals keep from getting more users. */
-    private void noteWaits(Plan next) {
-        situation.regions().stream()
-                .flatMap(situation::targets)
-                .filter(to -> to.in() && to.usable() && to.shareIn(next) <= to.heldBp())
-                .forEach(to -> (to.healthy()
-                                ? goals.whyNoGain(to)
-                                        .or(() -> pause(to).filter(any -> !returning()))
-                                        .or(() -> NewOutage.missingProof(to))
-                                : Optional.of("it is degraded: " + to.verdict().reason()))
-                        .filter(why -> to.shareIn(goals.shares().plan()) > to.heldBp() + Goals.ROUNDING_BP)
-                        .ifPresent(why -> notes.accept(to.region(), to + " gets no more users because " + why)));
+    /** Notes what keeps targets from getting more users although they are below their goals. */
+    private void noteCaps(Map<TargetStates.Key, Cap> caps, Plan next) {
+        caps.forEach((key, cap) -> {
+            Target to = situation.target(key.region(), key.cdn());
+            cap.why()
+                    .filter(any -> to.heldBp() < Shares.WHOLE && Math.max(cap.bp(), to.shareIn(next)) <= to.heldBp())
+                    .filter(any -> to.shareIn(goals.shares().plan()) > to.heldBp() + Goals.ROUNDING_BP)
+                    .ifPresent(why -> notes.accept(to.region(), to + " gets no more users because " + why));
+        });
     }
 
     /**
@@ -251,7 +265,7 @@ record Rebalancing(Situation situation, CapacityLimits limits, Goals goals, BiCo
 
     /** Whether a difference from the weights is too small for a write of its own. */
     private boolean small(RegionId region, Shares before, Shares after, boolean limited) {
-        int least = limited || goals.pauses()
+        int least = limited || goals.pause().isPresent()
                 ? Math.min(CHANGE_MIN_BP, situation.failback().stepMaxBp())
                 : Goals.ROUNDING_BP;
         return before.equals(after)
@@ -279,10 +293,14 @@ record Rebalancing(Situation situation, CapacityLimits limits, Goals goals, BiCo
                         && shares.of(to.cdn()) < to.shareIn(goals.shares().plan()));
     }
 
-    /** Whether a return is under way in any region. Its next step also brings the other shares to their weights: one write, not two. */
-    private boolean returning() {
+    /** The next step of a return in any region also brings the other shares to their weights: one write, not two. */
+    private Optional<String> returnUnderWay() {
         Duration soon = situation.failback().stepEvery().multipliedBy(2);
-        return situation.anyState(state -> state instanceof TargetState.Returning under
-                && !situation.reached(under.steppedAt().plus(soon)));
+        return situation.targetStates().byRegionAndCdn().values().stream()
+                .flatMap(one -> one.state() instanceof TargetState.Returning under
+                        ? situation.pending(under.steppedAt().plus(soon)).stream()
+                        : Stream.empty())
+                .max(Instant::compareTo)
+                .map(end -> "it waits for the next step of a return," + until(end) + " at the latest");
     }
 }

@@ -236,11 +236,11 @@ public record RemovedCdns(Situation situation, CapacityLimits limits, BiConsumer
         if (awaitVerdict() || lackRoom(without, roomMayGrow)) {
             return Optional.empty();
         }
-        String atOnce = missesFit(without)
-                ? ""
-                : ", so all its users leave at once: with weight 0, they would leave as limits allow";
-        for (RegionId region : situation.regions()) {
-            in(region).forEach(cdn -> notes.accept(region, cdn + " is no longer a target" + atOnce));
+        if (!missesFit(without)) {
+            situation.regions().stream()
+                    .filter(region -> !in(region).isEmpty())
+                    .forEach(region -> notes.accept(
+                            region, "all its users leave at once: with weight 0, they would leave as limits allow"));
         }
         return Proposal.of(situation, Why.REBALANCE, situation.published(), without, false);
     }

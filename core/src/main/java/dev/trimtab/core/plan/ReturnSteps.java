@@ -38,7 +38,8 @@ record ReturnSteps(Situation situation, CapacityLimits limits, Goals goals, BiCo
         Plan base = goals.base(refused);
         int allowed =
                 situation.oneAnswer() ? Shares.WHOLE : situation.name().limits().returnPerChangeBp();
-        ToIntFunction<Target> others = to -> refused.refuses(to) ? 0 : goals.mayGain(to);
+        ToIntFunction<Target> others =
+                to -> refused.refuses(to) ? 0 : goals.cap(to).bp();
         Plan together = stepSparingFullEdges(base, allowed, growing, others);
         Plan next = heldByOrigin(base, together) ? stepAtFullOrigin(base, allowed, growing) : together;
         // A CDN in its reserve gets users back only if others leave it, or if the goal needs the reserve.

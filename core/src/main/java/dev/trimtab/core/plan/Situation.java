@@ -581,13 +581,6 @@ public record Situation(
         return Stream.concat(returnPauseEnds().stream(), step.stream()).max(Instant::compareTo);
     }
 
-    /** Whether any remembered state matches, in any region. */
-    boolean anyState(Predicate<TargetState> which) {
-        return targetStates.byRegionAndCdn().values().stream()
-                .map(StateWithRelapses::state)
-                .anyMatch(which);
-    }
-
     /** When a CDN starts to lose users because of its end date; {@link Instant#MAX} without one. */
     static Instant leavesAt(CdnSpec cdn) {
         return cdn.endsOn()

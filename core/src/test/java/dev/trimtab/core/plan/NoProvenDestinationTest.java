@@ -37,9 +37,9 @@ class NoProvenDestinationTest {
         bench.after(MOMENT);
 
         assertThat(bench.share(A)).isEqualTo(7_000);
-        String reason = "a keeps 70 % of the users, because no other target is proven to work (b passed in 1 of 3"
-                + " networks after a began to fail, 2"
-                + " needed; origin passed in 0 of 3 networks after a began to fail, 2 needed)";
+        String reason = "a keeps 70 %: b is not proven to work (b passed in 1 of 3 networks after a began to fail,"
+                + " 2 needed); origin is not proven to work (origin passed in 0 of 3 networks after a began to fail,"
+                + " 2 needed)";
         assertThat(bench.reasons).contains(reason);
 
         passed(B, 2);
@@ -107,8 +107,8 @@ class NoProvenDestinationTest {
 
         assertThat(bench.share(A)).isEqualTo(7_000);
         assertThat(bench.reasons)
-                .contains("a keeps 70 % until the next probe of b, which may serve users better (b passed in 1 of 3"
-                        + " networks after a began to fail, 2 needed)");
+                .contains("a keeps 70 %: b is not proven to work (b passed in 1 of 3 networks after a began to fail,"
+                        + " 2 needed); origin waits for the next probe of b, which may serve users better");
 
         passed(B, 2);
         bench.after(MOMENT);

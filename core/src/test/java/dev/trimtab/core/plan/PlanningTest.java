@@ -33,7 +33,9 @@ class PlanningTest {
         bench.says(ORIGIN, State.DEGRADED, 0.55);
         bench.after(Duration.ofMinutes(30));
         assertThat(bench.share(A)).isEqualTo(7_000);
-        assertThat(bench.because).contains("a keeps 70 %: no other target is clearly better");
+        assertThat(bench.because)
+                .contains(
+                        "a keeps 70 %: b is not clearly better (550 of 1000 latest probes failed there, 600 of 1000 at a)");
     }
 
     @Test

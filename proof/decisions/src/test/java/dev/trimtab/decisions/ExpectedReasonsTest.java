@@ -277,6 +277,70 @@ class ExpectedReasonsTest {
                 """)).last().asString().contains("o has more users than it can serve");
     }
 
+    @Test
+    void users_who_find_no_room_are_told_when_the_sorry_page_takes_them() {
+        assertThat(reasons("""
+                edge a weight=50
+                edge b weight=50 capacity=60%
+                static s
+                1m fail a 100% *
+                end 2m
+                """))
+                .last()
+                .asString()
+                .contains("the sorry page s waits until 2026-11-24T10:03:00Z (sorryAfter)");
+    }
+
+    @Test
+    void a_failover_names_the_better_edge_that_has_just_failed_too() {
+        assertThat(reasons("""
+                edge a weight=40
+                edge b weight=30
+                edge c weight=30 capacity=60%
+                1m fail b 100% *
+                2m fail b 0% *
+                3m fail a 100% *
+                end 3m15s
+                """))
+                .last()
+                .asString()
+                .contains("b has just failed too, and takes no users until 2026-11-24T10:03:20Z");
+    }
+
+    @Test
+    void a_new_weight_names_the_return_in_another_region_that_it_waits_for() {
+        assertThat(reasons("""
+                region de 30%
+                edge a weight=50
+                edge b weight=50
+                1m drain d a de until 2m
+                3m weight b 150
+                end 4m
+                """))
+                .last()
+                .asString()
+                .contains("default: b gets no more users because it waits for the next step of a return, until"
+                        + " 2026-11-24T10:12:00Z");
+    }
+
+    @Test
+    void users_of_a_removed_cdn_that_go_with_another_write_have_their_own_reason() {
+        assertThat(reasons("""
+                region de 30%
+                edge a weight=40
+                edge b weight=30
+                edge c weight=30
+                1m freeze f everything until 1h
+                2m remove a
+                3m drain d c de until 1h
+                end 4m
+                """))
+                .filteredOn(reason -> reason.startsWith("WRITE OPERATOR"))
+                .singleElement()
+                .asString()
+                .contains("b 50 %, c 50 % (a is no longer a target)");
+    }
+
     private static List<String> reasons(String text) {
         return Judge.run(CaseText.read("region default 70%\n" + text)).why().stream()
                 .map(why -> why.text())
