@@ -190,6 +190,12 @@ final class Allocation {
         List<Users> left = move(all);
         if (!situation.oneAnswer()) {
             for (CapacityLimits.Limit limit : List.copyOf(full)) {
+                // Where it fails, its users leave it anyway. They may fit once those who wait for it have left their
+                // targets.
+                List<Users> leaving = left.stream()
+                        .filter(users -> limit.appliesTo(users.source()))
+                        .toList();
+                left = leaving.isEmpty() ? left : makeRoom(left, limit, leaving.stream());
                 Stream<Target> own = limit.regions().stream().map(region -> situation.target(region, limit.cdn()));
                 left = makeRoom(
                         left,
@@ -282,9 +288,15 @@ final class Allocation {
     }
 
     private List<Users> makeRoom(List<Users> waiting, CapacityLimits.Limit limit, Stream<Users> others) {
-        // Those who wait can take any room at their own destinations themselves.
-        List<Target> awaited =
-                waiting.stream().flatMap(users -> users.to().all()).toList();
+        List<Users> elsewhere = waiting.stream()
+                .filter(users -> !limit.appliesTo(users.source()))
+                .toList();
+        // Those who wait can take any room at their own destinations themselves, unless only a swap frees it.
+        List<Target> awaited = waiting.stream()
+                .flatMap(users -> users.to().all())
+                .filter(to -> elsewhere.stream()
+                        .noneMatch(users -> users.source().cdn().equals(to.cdn())))
+                .toList();
         List<Users> movable = others.map(users -> users.onlyTo(to -> limit.origin() || !awaited.contains(to)))
                 .filter(Users::mayMove)
                 .map(this::keepingAnEdge)
@@ -294,18 +306,24 @@ final class Allocation {
                 .map(users ->
                         users.preferring(to -> !limit.origin() || !to.cdn().equals(limit.cdn())))
                 .toList();
-        CapacityLimits exchange = limits.allowingOriginLoadOf(shares);
+        // An overloaded edge stays so only in a swap with another full one. Otherwise the room there should relieve it.
+        boolean swap =
+                situation.current().isPresent() && elsewhere.stream().anyMatch(users -> limits.full(users.source()));
+        CapacityLimits exchange = limits.allowingLoadOf(shares, one -> one.origin() || swap);
         List<Users> best = waiting;
         Allocation room = this;
-        for (double part : partsToTry(load(limit, waiting), load(limit, movable))) {
+        for (double part : partsToTry(load(limit, elsewhere), load(limit, movable))) {
             List<Users> leaving = movable.stream()
                     .map(users -> users.part((int) Math.ceil(users.bp() * part - 1e-9)))
                     .toList();
             // Two attempts: in the second, others may also take the places of those who wait.
-            for (List<Users> uncounted : List.of(List.<Users>of(), waiting)) {
+            for (List<Users> uncounted : List.of(List.<Users>of(), elsewhere)) {
                 Allocation more = new Allocation(situation, exchange, use, shares);
                 more.moveWithout(uncounted, leaving);
-                List<Users> left = more.move(following);
+                more.move(more.stillThere(following).stream()
+                        .filter(users -> makesRoomFor(users, movable))
+                        .toList());
+                List<Users> left = more.move(more.stillThere(following));
                 boolean enough = left.isEmpty()
                         ? !best.isEmpty()
                         : Users.sum(left) <= Users.sum(best) - (room == this ? Goals.MORE_BP : 1);
@@ -324,6 +342,14 @@ final class Allocation {
             full.addAll(room.full);
         }
         return best;
+    }
+
+    /** Whether others take the room that these users free. They then move first, or that target would stay above its limit. */
+    private boolean makesRoomFor(Users users, List<Users> others) {
+        return !limits.of(users.source()).isEmpty()
+                && others.stream()
+                        .anyMatch(other ->
+                                other.to().cdns().contains(users.source().cdn()));
     }
 
     /** A few users stay on an edge if the others can only go to an origin. Otherwise the rule {@code live-edge} could hold all moves. */
@@ -447,7 +473,11 @@ final class Allocation {
             for (int i = 0; i < open.size(); i++) {
                 Flow flow = open.get(i);
                 wanted.get(i).forEach((cdn, bp) -> {
-                    int moved = (int) Math.floor(bp * part + 1e-9);
+                    int fits = (int) Math.floor(bp * part + 1e-9);
+                    // What rounding leaves of a limit is not worth another target in the records.
+                    boolean remainder = fits < Math.min(bp, Goals.ROUNDING_BP)
+                            && in(flow.users.region()).getOrDefault(cdn, 0) == 0;
+                    int moved = remainder ? 0 : fits;
                     move(flow.users, cdn, moved);
                     flow.leftBp -= moved;
                 });

@@ -22,6 +22,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -60,8 +61,8 @@ public final class CapacityLimits {
     private final LoadSignals signals;
     private final boolean demandMoves;
     private final List<Limit> limits = new ArrayList<>();
-    /** An origin may have the load of these shares, even above its limit. */
-    private final Map<RegionId, SortedMap<CdnId, Integer>> tolerated;
+    /** The shares whose load a limit tolerates, even if that exceeds it. */
+    private final Function<Limit, Map<RegionId, SortedMap<CdnId, Integer>>> tolerated;
 
     /**
      * One limit: the sum of shares times their cost per basis point must stay below {@code limitBp}.
@@ -145,7 +146,7 @@ public final class CapacityLimits {
     private CapacityLimits(Situation situation, boolean warm) {
         this.situation = situation;
         this.signals = situation.signals();
-        this.tolerated = Map.of();
+        this.tolerated = any -> Map.of();
         this.demandMoves = signals.demand() != LoadSignals.NONE.demand()
                 || !signals.totalRps().isEmpty();
         List<CdnSpec> cdns = new ArrayList<>();
@@ -166,7 +167,7 @@ public final class CapacityLimits {
         views.forEach(users -> cdns.forEach(cdn -> addRegional(cdn, users)));
     }
 
-    private CapacityLimits(CapacityLimits same, Map<RegionId, SortedMap<CdnId, Integer>> tolerated) {
+    private CapacityLimits(CapacityLimits same, Function<Limit, Map<RegionId, SortedMap<CdnId, Integer>>> tolerated) {
         this.situation = same.situation;
         this.signals = same.signals;
         this.demandMoves = same.demandMoves;
@@ -174,9 +175,9 @@ public final class CapacityLimits {
         this.tolerated = tolerated;
     }
 
-    /** For an exchange of users: its second half may give an origin back the load that the first half took. */
-    CapacityLimits allowingOriginLoadOf(Map<RegionId, SortedMap<CdnId, Integer>> start) {
-        return new CapacityLimits(this, start);
+    /** For an exchange of users: its second half may give a target back the load that the first half took. */
+    CapacityLimits allowingLoadOf(Map<RegionId, SortedMap<CdnId, Integer>> start, Predicate<Limit> which) {
+        return new CapacityLimits(this, limit -> which.test(limit) ? start : Map.of());
     }
 
     /**
@@ -494,6 +495,10 @@ public final class CapacityLimits {
         boolean ignoresMisses() {
             return this == DIRECT || this == LASTING;
         }
+
+        private double load(Limit limit, Map<RegionId, SortedMap<CdnId, Integer>> shares) {
+            return ignoresMisses() ? limit.direct(shares) : limit.load(shares);
+        }
     }
 
     Fit fit(Plan from, Plan to, Use use) {
@@ -502,18 +507,15 @@ public final class CapacityLimits {
 
     /** How much of a change the limits allow. A limit that is exceeded already must not be exceeded further. */
     Fit fit(Map<RegionId, SortedMap<CdnId, Integer>> from, Map<RegionId, SortedMap<CdnId, Integer>> to, Use use) {
-        boolean direct = use.ignoresMisses();
+
         boolean reserve = demandMoves && (use == Use.LASTING || use == Use.WITH_RESERVE);
         double furthest = 1;
         Optional<Limit> by = Optional.empty();
         for (Limit limit : limits) {
-            double before = direct ? limit.direct(from) : limit.load(from);
-            double after = direct ? limit.direct(to) : limit.load(to);
+            double before = use.load(limit, from);
+            double after = use.load(limit, to);
             double hard = use == Use.HEADROOM && limit.origin() ? withHeadroom(limit) : limit.limitBp();
-            double most = reserve ? hard * GIVEN_UP_TO : hard;
-            if (limit.origin() && !direct) {
-                most = Math.max(most, limit.load(tolerated));
-            }
+            double most = Math.max(reserve ? hard * GIVEN_UP_TO : hard, use.load(limit, tolerated.apply(limit)));
             if (after <= Math.max(most + ROUNDING_BP, before) + 1e-6) {
                 continue;
             }

@@ -1,0 +1,69 @@
+package dev.trimtab.decisions.shares;
+
+import static dev.trimtab.decisions.shares.Runs.lastSharesIn;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** If all CDNs are full and one fails in a region, regions swap users. No CDN gets more load from that. */
+@Tag("slow")
+class SwapsTest {
+    private static final String TWO_EDGES = """
+            region de 50%
+            edge a weight=50 capacity=60%
+            edge b weight=50 capacity=60%
+            """;
+
+    @Test
+    void a_few_users_who_wait_in_another_region_stop_no_swap() {
+        assertThat(lastSharesIn("de", """
+                region de 50%
+                edge a weight=50
+                edge b weight=50 capacity=50%
+                edge c capacity=48%
+                1m fail a 100% *
+                10m fail b 100% de
+                end 10m10s
+                """)).isEqualTo(Map.of("a", 200, "b", 200, "c", 9_600));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {120, 122, 150})
+    void cdns_that_are_above_their_capacity_swap_users_too(int demand) {
+        assertThat(lastSharesIn("de", TWO_EDGES + "30s demand " + demand + "%\n2m fail a 100% de\nend 2m10s"))
+                .containsOnlyKeys("b");
+    }
+
+    @Test
+    void regions_in_which_different_cdns_fail_swap_their_users() {
+        assertThat(lastSharesIn("de", """
+                region de 30%
+                region us 20%
+                edge a weight=50 capacity=60%
+                edge b weight=50 capacity=60%
+                30s demand 120%
+                30s pin p us a=50%,b=50% until 1h
+                2m fail a 100% de
+                2m fail b 100% default
+                end 2m10s
+                """)).containsOnlyKeys("b");
+    }
+
+    @Test
+    void room_that_ends_an_overload_does_not_go_to_a_drain() {
+        assertThat(lastSharesIn("de", """
+                region de 50%
+                edge a weight=50 capacity=50%
+                edge b weight=50
+                0s pin p default a=100% until 2m
+                0s pin q de a=50%,b=50% until 2m
+                1m drain d b de until 1h
+                1m30s demand 200%
+                end 2m10s
+                """)).containsEntry("a", 5_000);
+    }
+}
