@@ -117,12 +117,23 @@ record Target(Situation situation, RegionId region, CdnId cdn) {
                 && state().out()
                         .filter(out -> remembered().with(out).afterFault())
                         .isPresent();
-        return lost ? 0 : remembered().cache().at(heldBp(), situation.now());
+        return lost
+                ? 0
+                : remembered().cache().at(heldBp(), cacheStalls() ? verdict().sameUseSince() : situation.now());
+    }
+
+    /** Whether its users would fill its cache, but it answers none of their requests. */
+    boolean cacheStalls() {
+        return spec().cache().isPresent()
+                && verdict().state().fails()
+                && verdict().evidence().last().nearlyAllFailed()
+                && remembered().cache().fills(heldBp(), verdict().sameUseSince());
     }
 
     /** Whether it has users, and its cache is not full yet. */
     boolean warmsUp() {
-        return spec().cache().isPresent() && remembered().cache().fills(heldBp(), situation.now());
+        return cacheStalls()
+                || (spec().cache().isPresent() && remembered().cache().fills(heldBp(), situation.now()));
     }
 
     /** Whether it is an edge whose cache will get no warmer. */

@@ -58,11 +58,11 @@ public final class TargetMemory {
                 : target.shareIn(accepted.get().plan());
     }
 
-    /** Notes how warm a cache is when its share changes. */
+    /** Notes how warm a cache is when its share changes, and during an outage: that time must not count after the recovery. */
     private StateWithRelapses withCache(Target target, StateWithRelapses next) {
-        return afterBp(target) != target.heldBp()
-                        && situation.current().isPresent()
-                        && target.spec().cache().isPresent()
+        boolean due = afterBp(target) != target.heldBp()
+                || (target.cacheStalls() && situation.reached(next.cache().at().plus(PAUSE_NOTED_EVERY)));
+        return due && situation.current().isPresent() && target.spec().cache().isPresent()
                 ? next.with(new StateWithRelapses.Cache(target.cacheFilled(), now))
                 : next;
     }

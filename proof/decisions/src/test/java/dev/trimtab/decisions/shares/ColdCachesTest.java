@@ -237,4 +237,35 @@ class ColdCachesTest {
                 end 25m
                 """)).containsEntry("a", 100);
     }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"1m fail a 100% *", "1m drain d a * until 2h", "1m fail a 100% *\n15m restart"})
+    void a_cache_does_not_warm_up_while_its_cdn_is_dead(String event) {
+        assertThat(lastShares("""
+                edge a weight=100 warm=95%% cold=20%%
+                edge b warm=95%% cold=20%%
+                origin o capacity=15%%
+                %s
+                1m30s fail b 100%% *
+                30m fail b 0%% *
+                end 33m
+                """.formatted(event)).get("b")).isBetween(1_100, 2_500);
+    }
+
+    @Test
+    void what_rounding_leaves_of_the_limit_does_not_go_to_the_origin() {
+        assertThat(lastShares("""
+                edge a weight=50 warm=95% cold=20%
+                edge b weight=50 warm=95% cold=20%
+                origin o capacity=15%
+                static s
+                1m fail o 100% *
+                1m fail a 100% *
+                1m fail b 100% *
+                20m fail o 0% *
+                20m fail a 0% *
+                20m fail b 0% *
+                end 21m
+                """)).containsOnlyKeys("a", "b", "s");
+    }
 }
