@@ -58,7 +58,8 @@ record Drains(Situation situation, RegionId region, Planner.Refused refused) imp
 
     /** Whether users would go from a working target to one with many errors. The drain would keep them there when it is UNHEALTHY again. */
     private static boolean bringsManyErrors(Target from, Target to) {
-        return to.hasManyErrors()
+        boolean running = from.state() instanceof TargetState.Drained;
+        return (to.hasManyErrors() || (running && TargetComparison.staysFarWorse(to.verdict(), from.verdict())))
                 && !from.hasManyErrors()
                 && !from.verdict().state().fails();
     }

@@ -27,6 +27,9 @@ public final class TargetComparison {
      */
     static final double LARGE = 0.20;
 
+    /** A few lucky minutes do not bring a {@link #LARGE} fault below this. */
+    private static final double STILL_LARGE = 0.15;
+
     /** Below this failure ratio, a CDN takes users who have no room elsewhere. */
     static final double FEW = 0.10;
 
@@ -77,6 +80,9 @@ public final class TargetComparison {
 
     /** With the default interval, this brings enough probes to compare two edges with errors. */
     private static final Duration ORIGIN_WAITS_MAX = Duration.ofMinutes(1);
+
+    /** A fault is in one network if more than this part of the failures are. */
+    private static final double ONE_NETWORK_PART = 0.8;
 
     /** Minimum number of probes for a failure ratio. */
     private static final int LOOKS_MIN = 20;
@@ -282,7 +288,7 @@ public final class TargetComparison {
         Evidence evidence = target.evidence();
         double present = evidence.present().ratio();
         double ratio = Math.max(present, evidence.window().ratio());
-        boolean over = present < LARGE || new ProbeCounts(evidence.passedInARow(), 0).tailBelow(ratio) < CERTAINLY_OVER;
+        boolean over = present < LARGE || certainlyOver(evidence, ratio);
         return target.state().usable() && ratio >= MANY && !over;
     }
 
@@ -377,6 +383,24 @@ public final class TargetComparison {
     /** Whether a working target has so many errors that nearly all of its users would leave for the other one. */
     public static boolean farWorse(Verdict target, Verdict other) {
         return target.state().usable() && other.state().usable() && large(target, other) && !faultOver(target);
+    }
+
+    /**
+     * Like {@link #farWorse}, for a question that is asked in every round. The periods that one uses begin anew after a run of errors,
+     * so it is false for a moment now and then.
+     */
+    static boolean staysFarWorse(Verdict target, Verdict other) {
+        Evidence own = target.evidence();
+        double ratio = Math.max(own.window().ratio(), own.halfHour().ratio());
+        boolean oneNetwork = own.failingNetworks().size() == 1
+                && own.failingNetworks().values().stream()
+                        .allMatch(network -> network.failed()
+                                > ONE_NETWORK_PART * own.window().failed());
+        return ratio - other.evidence().window().ratio() >= STILL_LARGE && !oneNetwork && !certainlyOver(own, ratio);
+    }
+
+    private static boolean certainlyOver(Evidence evidence, double ratio) {
+        return new ProbeCounts(evidence.passedInARow(), 0).tailBelow(ratio) < CERTAINLY_OVER;
     }
 
     private static boolean newlyLarge(Evidence left, Evidence taken) {

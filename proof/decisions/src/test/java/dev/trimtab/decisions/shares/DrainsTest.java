@@ -566,4 +566,26 @@ class DrainsTest {
                 end 6m
                 """).refused()).hasSize(1);
     }
+
+    private static final String DRAIN_IN_PARTS = """
+            edge a weight=100 warm=95% cold=20%
+            edge b warm=95% cold=20%
+            origin o capacity=15%
+            1m drain d a * until 2h
+            """;
+
+    @ParameterizedTest
+    @ValueSource(strings = {"30% *\nseed 2", "30% *\nseed 3", "40% *\nseed 1"})
+    void a_running_drain_pauses_while_its_destination_has_many_errors(String errors) {
+        var trace = run(DRAIN_IN_PARTS + "2m fail b " + errors + "\nend 40m");
+
+        assertThat(trace.shares().getLast().bp().get("a")).isGreaterThan(6_000);
+        assertThat(trace.why().toString()).contains("b has many errors");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"2m fail b 30% *\n15m fail b 0% *", "2m fail b 100% * only=network", "2m fail b 6% *"})
+    void a_running_drain_ends_if_the_errors_are_over_or_few_or_in_one_network(String errors) {
+        assertThat(lastShares(DRAIN_IN_PARTS + errors + "\nend 25m")).doesNotContainKey("a");
+    }
 }
