@@ -596,8 +596,19 @@ final class Blockers {
                         .filter(this::isEdge)
                         .findFirst()
                         .<Remedy>map(edge -> new Remedy.Pin(
-                                name.spec().name(), edge, Optional.empty(), Sentence.IF_ROOM.with("cdn", edge)))
+                                name.spec().name(),
+                                edge,
+                                onlyHereUnlessUsable(edge),
+                                Sentence.IF_ROOM.with("cdn", edge)))
                         .orElseGet(() -> new Remedy.Advice(Sentence.RAISE_CAPACITY.with("cdn", Phrases.cdns(full)))));
+    }
+
+    /** A pin for all regions would also send users to where the edge fails. */
+    private Optional<RegionId> onlyHereUnlessUsable(CdnId edge) {
+        boolean everywhere = name.verdicts().values().stream()
+                .map(inRegion -> inRegion.get(edge))
+                .allMatch(verdict -> verdict != null && verdict.state().usable());
+        return everywhere ? Optional.empty() : Optional.of(region);
     }
 
     /** The limit of an origin, if only that keeps the users from an edge. A pin to that edge would be refused. */

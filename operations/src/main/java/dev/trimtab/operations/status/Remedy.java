@@ -157,7 +157,11 @@ public sealed interface Remedy {
         public Remedy in(RoundView round, Set<SteeredName> names, Set<RegionId> regions) {
             Set<RegionId> some = some(round, names, regions);
             return new Pin(
-                    name, cdn, some.stream().filter(any -> some.size() == 1).findFirst(), condition);
+                    name,
+                    cdn,
+                    region.or(
+                            () -> some.stream().filter(any -> some.size() == 1).findFirst()),
+                    condition);
         }
 
         @Override

@@ -184,4 +184,18 @@ class AlarmsTest {
                 end 5m
                 """)).containsOnlyOnce("held by limit-a");
     }
+
+    @Test
+    void an_alarm_advises_no_pin_for_a_region_in_which_that_cdn_fails() {
+        assertThat(alarms("""
+                region default 40%
+                region de 30%
+                region us 30%
+                edge a weight=50 capacity=55%
+                edge b weight=50 capacity=55%
+                1m fail a 100% de,us
+                1m fail b 100% default
+                end 2m
+                """)).contains("b=100 --region de").doesNotContain("b=100 --ttl");
+    }
 }
