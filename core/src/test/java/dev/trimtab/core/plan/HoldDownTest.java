@@ -10,11 +10,29 @@ import dev.trimtab.builder.Specs;
 import dev.trimtab.core.health.Verdict.State;
 import dev.trimtab.core.name.Shares;
 import java.time.Duration;
+import java.time.Instant;
 import org.junit.jupiter.api.Test;
 
 /** Targets in their hold-down get users early only if no other target could serve them. */
 class HoldDownTest {
     private final PlanBench bench = new PlanBench();
+
+    @Test
+    void a_decision_says_when_its_wait_ends() {
+        bench.round();
+        bench.says(A, State.UNHEALTHY, 1);
+        bench.after(Duration.ofMinutes(1));
+        bench.says(A, State.HEALTHY, 0);
+        bench.round();
+        Instant holdDownEnds = bench.now.plus(Duration.ofMinutes(20));
+        bench.after(Duration.ofMinutes(15));
+        assertThat(bench.decidedUntil).isEqualTo(holdDownEnds);
+
+        bench.now = bench.decidedUntil;
+        bench.round();
+
+        assertThat(bench.share(A)).isEqualTo(100);
+    }
 
     @Test
     void users_on_a_healthy_origin_stay_there_while_an_edge_flaps() {

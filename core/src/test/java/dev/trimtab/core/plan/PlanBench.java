@@ -84,6 +84,7 @@ final class PlanBench {
     Optional<Plan> current = Optional.empty();
     Optional<Situation.LastChange> changed = Optional.empty();
     TargetStates targetStates = TargetStates.NONE;
+    Instant decidedUntil = T0;
     String because = "";
     String reasons = "";
     Interventions interventions = Interventions.NONE;
@@ -268,6 +269,7 @@ final class PlanBench {
         Plan plan = outcome.decision().wanted().orElseThrow();
         boolean writes = outcome.decision().writes() && !unpublished;
         targetStates = TargetMemory.after(situation(), outcome.moves().filter(moves -> writes));
+        decidedUntil = outcome.situation().decidedUntil();
         because = outcome.decision().because();
         reasons = plan.reasons().toString();
         if (writes) {

@@ -12,6 +12,8 @@ import static dev.trimtab.core.plan.PlanBench.ORIGIN;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimtab.builder.Specs;
+import dev.trimtab.core.intervention.Intervention;
+import dev.trimtab.core.intervention.Interventions;
 import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.name.Shares;
@@ -20,6 +22,7 @@ import dev.trimtab.core.spec.Automation;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -150,6 +153,52 @@ class ScarceRoomTest {
         two.after(Duration.ofMinutes(5));
 
         assertThat(two.because).contains("a keeps 100 %").doesNotContain("this step");
+    }
+
+    @Test
+    void a_dead_standby_does_not_warm_up() {
+        coldStandbys(one, B);
+        one.says(A, UNHEALTHY, 1);
+        one.after(MOMENT);
+        one.says(B, UNHEALTHY, 1);
+        one.after(Duration.ofMinutes(30));
+        one.says(B, HEALTHY, 0);
+
+        one.after(Duration.ofMinutes(1));
+
+        assertThat(one.share(B)).isBetween(1_000, 3_000);
+    }
+
+    @Test
+    void a_drain_in_parts_pauses_for_errors_at_its_destination() {
+        coldStandbys(one, B);
+        var claim = new Intervention.Claim("operator", "test", one.now, one.now.plusSeconds(7_200), new TreeSet<>());
+        one.interventions = Interventions.at(
+                one.now, List.of(new Intervention.Drain("d", A, new TreeSet<>(), new TreeSet<>(), claim)));
+        one.after(MOMENT);
+        int firstPart = one.share(B);
+        one.keepsFailing(RegionId.DEFAULT, B, 0.25);
+
+        one.after(Duration.ofMinutes(30));
+
+        assertThat(one.share(B)).isEqualTo(firstPart).isPositive();
+    }
+
+    @Test
+    void in_a_swap_those_who_free_room_move_before_others_who_wait() {
+        two.edge(C, 0);
+        two.cdn(Specs.edge(B).maxShareBp(5_000));
+        two.cdn(Specs.edge(C).maxShareBp(4_000));
+        two.says(C, HEALTHY, 0);
+        two.says(ORIGIN, UNKNOWN, 0);
+        two.round();
+        two.says(A, UNHEALTHY, 1);
+        two.after(Duration.ofMinutes(3));
+        two.says(AF, B, UNHEALTHY, 1);
+
+        two.after(MOMENT);
+
+        assertThat(two.share(AF, B)).isLessThan(100);
     }
 
     /** All users are on a. The origin carries the misses of a warm cache, and little more. */
