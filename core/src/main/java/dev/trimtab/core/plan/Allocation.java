@@ -166,7 +166,7 @@ final class Allocation {
         if (!from.servesNothing()) {
             return Priority.LAST;
         }
-        return from.warmsUp() && !limits.ofOrigins().isEmpty() ? Priority.FIRST : Priority.NORMAL;
+        return from.usersOnColdCache() && !limits.ofOrigins().isEmpty() ? Priority.FIRST : Priority.NORMAL;
     }
 
     /**
@@ -190,8 +190,7 @@ final class Allocation {
         List<Users> left = move(all);
         if (!situation.oneAnswer()) {
             for (CapacityLimits.Limit limit : List.copyOf(full)) {
-                // Where it fails, its users leave it anyway. They may fit once those who wait for it have left their
-                // targets.
+                // The full CDN may fail in another region. Its waiting users there make room first.
                 List<Users> leaving = left.stream()
                         .filter(users -> limit.appliesTo(users.source()))
                         .toList();
@@ -306,9 +305,9 @@ final class Allocation {
                 .map(users ->
                         users.preferring(to -> !limit.origin() || !to.cdn().equals(limit.cdn())))
                 .toList();
-        // An overloaded edge stays so only in a swap with another full one. Otherwise the room there should relieve it.
-        boolean swap =
-                situation.current().isPresent() && elsewhere.stream().anyMatch(users -> limits.full(users.source()));
+        // An overloaded edge may keep its load if users swap with a failing CDN that is full, too.
+        // If that CDN has room, the room should end the overload instead.
+        boolean swap = elsewhere.stream().map(Users::source).anyMatch(from -> limits.full(from) && from.unhealthy());
         CapacityLimits exchange = limits.allowingLoadOf(shares, one -> one.origin() || swap);
         List<Users> best = waiting;
         Allocation room = this;

@@ -573,7 +573,7 @@ public final class CapacityLimits {
         if (cdn.kind() == CdnKind.ORIGIN) {
             return Optional.empty();
         }
-        if (warm && cdn.cache().isPresent()) {
+        if (cdn.cache().isPresent() && (warm || target.longStalled())) {
             return cdn.cache().map(CdnSpec.Cache::warm);
         }
         // The few requests of probes and robots say nothing about the cache that users would find.

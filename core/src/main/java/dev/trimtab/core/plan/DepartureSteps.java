@@ -101,7 +101,7 @@ record DepartureSteps(
     private boolean warmsUpInLongOutage(List<Users> waiting) {
         return waiting.stream()
                 .anyMatch(users -> users.source().longDead()
-                        && situation.targets(users.region()).anyMatch(Target::warmsUp));
+                        && situation.targets(users.region()).anyMatch(Target::usersOnColdCache));
     }
 
     /** The limits for partial moves. They get no room that a failover waits for. */

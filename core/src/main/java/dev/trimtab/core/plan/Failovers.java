@@ -205,7 +205,7 @@ record Failovers(Situation situation, RegionId region, Planner.Refused refused) 
     /** A sorry page that {@link #sorryPageOrBetter} does not allow is always held. */
     private Optional<String> sorryPageWaits(Target page, Verdict failing) {
         if (!failsNearlyAlways(failing)) {
-            return Optional.of("the sorry page " + page + " takes users only when nearly all requests fail");
+            return Optional.of("the sorry page " + page + " waits, because some requests passed in the last minutes");
         }
         return Optional.of("the sorry page " + page + " waits"
                 + situation

@@ -114,7 +114,7 @@ record PartialMoves(Situation situation, RegionId region, Planner.Refused refuse
                 && (TargetComparison.gains(from.verdict(), to.verdict())
                         || TargetComparison.likelyGain(from.verdict(), to.verdict()));
         Guard guard = to -> doubt(from, to).or(() -> latencyWaits(from));
-        return reduce(from, reducedBp(from), better, guard, holds -> holds)
+        return reduce(from, reducedBp(from), better, guard, UnaryOperator.identity())
                 .or(() -> toOtherStandby(from, better.and(guard::allows)));
     }
 
@@ -141,9 +141,13 @@ record PartialMoves(Situation situation, RegionId region, Planner.Refused refuse
                         one -> one.stays().isPresent() ? 0 : one.users().bp()));
     }
 
-    /** @param whyNot makes the reason of the guard's holds; without one, nothing waits */
+    /** @param explained completes what the guard says; if the result is empty, the move is dropped instead of waiting */
     private Optional<Departure> reduce(
-            Target from, int keepsBp, Predicate<Target> suitable, Guard guard, UnaryOperator<Optional<String>> whyNot) {
+            Target from,
+            int keepsBp,
+            Predicate<Target> suitable,
+            Guard guard,
+            UnaryOperator<Optional<String>> explained) {
         Predicate<Target> candidate = to -> alternative(from, to) && suitable.test(to);
         return Departure.of(
                 from,
@@ -153,7 +157,8 @@ record PartialMoves(Situation situation, RegionId region, Planner.Refused refuse
                                 candidate.and(guard::allows),
                                 to -> takesByWeight(to)
                                         || (from.ending() && to.returns().mayGainEarly())),
-                () -> whyNot.apply(guard.holdsOf(targets().filter(candidate)))
+                () -> explained
+                        .apply(guard.whyNotAny(targets().filter(candidate)))
                         .map(why -> from + " gives up no users: " + why));
     }
 
@@ -165,7 +170,7 @@ record PartialMoves(Situation situation, RegionId region, Planner.Refused refuse
                         0,
                         takes.and(to -> to.weight() == 0 && to.in() && to.healthy() && !to.ending()),
                         to -> Optional.empty(),
-                        holds -> holds)
+                        UnaryOperator.identity())
                 : Optional.empty();
     }
 

@@ -230,6 +230,8 @@ record Rebalancing(Situation situation, CapacityLimits limits, Goals goals, BiCo
         caps.forEach((key, cap) -> {
             Target to = situation.target(key.region(), key.cdn());
             cap.why()
+                    // A failover or a drain may give it more.
+                    .filter(any -> to.others().noneMatch(from -> from.leaving() && from.heldBp() > 0))
                     .filter(any -> to.heldBp() < Shares.WHOLE && Math.max(cap.bp(), to.shareIn(next)) <= to.heldBp())
                     .filter(any -> to.shareIn(goals.shares().plan()) > to.heldBp() + Goals.ROUNDING_BP)
                     .ifPresent(why -> notes.accept(to.region(), to + " gets no more users because " + why));

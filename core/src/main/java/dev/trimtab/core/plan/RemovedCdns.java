@@ -237,10 +237,13 @@ public record RemovedCdns(Situation situation, CapacityLimits limits, BiConsumer
             return Optional.empty();
         }
         if (!missesFit(without)) {
-            situation.regions().stream()
-                    .filter(region -> !in(region).isEmpty())
-                    .forEach(region -> notes.accept(
-                            region, "all its users leave at once: with weight 0, they would leave as limits allow"));
+            for (RegionId region : situation.regions()) {
+                in(region)
+                        .forEach(cdn -> notes.accept(
+                                region,
+                                "all users leave " + cdn
+                                        + " at once: with weight 0, they would leave as limits allow"));
+            }
         }
         return Proposal.of(situation, Why.REBALANCE, situation.published(), without, false);
     }

@@ -429,8 +429,7 @@ final class ReturnConditions {
 
     /** Whether the configured window for returns is open. Without a window it always is. */
     private boolean windowOpen() {
-        // Both its opening and its closing end a wait.
-        failback.window().ifPresent(window -> situation.reached(window.changesAt(situation.now())));
+        failback.window().ifPresent(window -> situation.clock().decideAgainAt(window.changesAt(situation.now())));
         return failback.window().map(window -> window.openAt(situation.now())).orElse(true);
     }
 

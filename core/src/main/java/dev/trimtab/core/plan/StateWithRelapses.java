@@ -21,10 +21,12 @@ public record StateWithRelapses(
      * How much of a cache is filled when no hit ratio is reported.
      *
      * @param filled at time {@code at}, from 0 to 1
+     * @param stalledAt since when it does not fill, because the CDN answers none of its users
      */
     public record Cache(
             @JsonProperty("cacheFilled") double filled,
-            @JsonProperty("cacheAt") Instant at) {
+            @JsonProperty("cacheAt") Instant at,
+            @JsonProperty("cacheStalledAt") Optional<Instant> stalledAt) {
         public static final Cache WARM = new Cache(1, Instant.EPOCH);
 
         /** Below this share a cache does not stay warm. */
@@ -39,23 +41,33 @@ public record StateWithRelapses(
         /** Without users it empties in this time. */
         private static final Duration EMPTIED = Duration.ofMinutes(10);
 
+        public Cache(double filled, Instant at) {
+            this(filled, at, Optional.empty());
+        }
+
         /** How much is filled now, after the CDN had this share since {@code at}. */
         double at(int shareBp, Instant now) {
             double millis = Math.max(0, Duration.between(at, now).toMillis());
             if (shareBp < IN_USE_BP) {
                 return Math.max(0, filled - millis / EMPTIED.toMillis());
             }
+            if (stalledAt.isPresent()) {
+                return filled;
+            }
             double served = (double) shareBp / Shares.WHOLE;
             return Math.min(1, filled + millis * (served / FILLED_BY_ALL.toMillis() + 1.0 / FILLED_BY_FEW.toMillis()));
         }
 
-        /** Whether it is still filling with this share. */
+        /** Whether this share fills it, and it is not full yet. */
         boolean fills(int shareBp, Instant now) {
             return shareBp >= IN_USE_BP && at(shareBp, now) < 1;
         }
 
         Cache upTo(Instant now) {
-            return new Cache(filled, ClockSkewGuard.happened(at, now));
+            return new Cache(
+                    filled,
+                    ClockSkewGuard.happened(at, now),
+                    stalledAt.map(time -> ClockSkewGuard.happened(time, now)));
         }
     }
 

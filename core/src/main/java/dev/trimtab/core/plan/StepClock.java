@@ -19,13 +19,15 @@ public final class StepClock {
     }
 
     boolean reached(Instant time) {
-        if (!now.isBefore(time)) {
-            return true;
-        }
-        if (time.isBefore(firstWaitEnds)) {
+        decideAgainAt(time);
+        return !now.isBefore(time);
+    }
+
+    /** Notes a time at which the decision may change, unless it has passed. */
+    void decideAgainAt(Instant time) {
+        if (time.isBefore(firstWaitEnds) && now.isBefore(time)) {
             firstWaitEnds = time;
         }
-        return false;
     }
 
     /** {@link Instant#MAX} while nothing has waited. */

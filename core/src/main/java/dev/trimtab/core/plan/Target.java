@@ -117,28 +117,31 @@ record Target(Situation situation, RegionId region, CdnId cdn) {
                 && state().out()
                         .filter(out -> remembered().with(out).afterFault())
                         .isPresent();
-        return lost
-                ? 0
-                : remembered().cache().at(heldBp(), cacheStalls() ? verdict().sameUseSince() : situation.now());
-    }
-
-    /** Whether its users would fill its cache, but it answers none of their requests. */
-    boolean cacheStalls() {
-        return spec().cache().isPresent()
-                && verdict().state().fails()
-                && verdict().evidence().last().nearlyAllFailed()
-                && remembered().cache().fills(heldBp(), verdict().sameUseSince());
+        return lost ? 0 : remembered().cache().at(heldBp(), situation.now());
     }
 
     /** Whether it has users, and its cache is not full yet. */
+    boolean usersOnColdCache() {
+        return spec().cache().isPresent() && remembered().cache().fills(heldBp(), situation.now());
+    }
+
+    /** Whether these users fill its cache. They do not while it is dead. */
     boolean warmsUp() {
-        return cacheStalls()
-                || (spec().cache().isPresent() && remembered().cache().fills(heldBp(), situation.now()));
+        return usersOnColdCache() && remembered().cache().stalledAt().isEmpty();
+    }
+
+    /** Whether its cache has stalled for five minutes. Keeping room at the origin for its recovery then costs too many users. */
+    boolean longStalled() {
+        return remembered()
+                .cache()
+                .stalledAt()
+                .filter(at -> situation.reached(at.plus(LONG_OUTAGE)))
+                .isPresent();
     }
 
     /** Whether it is an edge whose cache will get no warmer. */
     boolean warmEdge() {
-        return edge() && !cacheUnused() && !warmsUp();
+        return edge() && !cacheUnused() && !usersOnColdCache();
     }
 
     /** Whether it loads the origin less than another edge, by the configured hit ratios of warm caches. */

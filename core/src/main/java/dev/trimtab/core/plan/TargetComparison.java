@@ -27,9 +27,6 @@ public final class TargetComparison {
      */
     static final double LARGE = 0.20;
 
-    /** A few lucky minutes do not bring a {@link #LARGE} fault below this. */
-    private static final double STILL_LARGE = 0.15;
-
     /** Below this failure ratio, a CDN takes users who have no room elsewhere. */
     static final double FEW = 0.10;
 
@@ -386,17 +383,17 @@ public final class TargetComparison {
     }
 
     /**
-     * Like {@link #farWorse}, for a question that is asked in every round. The periods that one uses begin anew after a run of errors,
-     * so it is false for a moment now and then.
+     * Like {@link #farWorse}, but steady enough to be asked in every round. It also uses the whole window, because the other periods
+     * restart after a run of errors.
      */
     static boolean staysFarWorse(Verdict target, Verdict other) {
         Evidence own = target.evidence();
-        double ratio = Math.max(own.window().ratio(), own.halfHour().ratio());
+        ProbeCounts window = own.window();
         boolean oneNetwork = own.failingNetworks().size() == 1
                 && own.failingNetworks().values().stream()
-                        .allMatch(network -> network.failed()
-                                > ONE_NETWORK_PART * own.window().failed());
-        return ratio - other.evidence().window().ratio() >= STILL_LARGE && !oneNetwork && !certainlyOver(own, ratio);
+                        .allMatch(network -> network.failed() > ONE_NETWORK_PART * window.failed());
+        boolean inWindow = window.ratio() - other.evidence().window().ratio() >= LARGE && !oneNetwork;
+        return (inWindow || large(target, other)) && !certainlyOver(own, Math.max(LARGE, window.ratio()));
     }
 
     private static boolean certainlyOver(Evidence evidence, double ratio) {

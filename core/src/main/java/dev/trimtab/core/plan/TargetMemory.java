@@ -1,5 +1,6 @@
 package dev.trimtab.core.plan;
 
+import dev.trimtab.core.health.ProbeCounts;
 import dev.trimtab.core.health.Verdict;
 import dev.trimtab.core.intervention.Intervention;
 import dev.trimtab.core.name.RegionId;
@@ -58,13 +59,28 @@ public final class TargetMemory {
                 : target.shareIn(accepted.get().plan());
     }
 
-    /** Notes how warm a cache is when its share changes, and during an outage: that time must not count after the recovery. */
+    /** Notes how warm a cache is when its share changes, and when it stalls or fills again. */
     private StateWithRelapses withCache(Target target, StateWithRelapses next) {
-        boolean due = afterBp(target) != target.heldBp()
-                || (target.cacheStalls() && situation.reached(next.cache().at().plus(PAUSE_NOTED_EVERY)));
-        return due && situation.current().isPresent() && target.spec().cache().isPresent()
-                ? next.with(new StateWithRelapses.Cache(target.cacheFilled(), now))
+        if (situation.current().isEmpty() || target.spec().cache().isEmpty()) {
+            return next;
+        }
+        Optional<Instant> stalledAt = stalledAt(target);
+        return afterBp(target) != target.heldBp()
+                        || !stalledAt.equals(next.cache().stalledAt())
+                ? next.with(new StateWithRelapses.Cache(target.cacheFilled(), now, stalledAt))
                 : next;
+    }
+
+    /** A cold cache stalls when nearly all requests fail, and until most pass again. */
+    private Optional<Instant> stalledAt(Target target) {
+        Optional<Instant> before = target.remembered().cache().stalledAt();
+        if (!target.usersOnColdCache() || target.usable()) {
+            return Optional.empty();
+        }
+        ProbeCounts last = target.verdict().evidence().last();
+        return target.verdict().state().fails() && last.nearlyAllFailed()
+                ? before.or(() -> Optional.of(now))
+                : before.filter(any -> last.probes() == 0 || 2 * last.failed() > last.probes());
     }
 
     private static StateWithRelapses withSlowness(Target target, StateWithRelapses next) {
@@ -337,7 +353,7 @@ public final class TargetMemory {
                     && accepted.in(key.region()).of(key.cdn())
                             > served.in(key.region()).of(key.cdn());
             return waits && cache.at().plus(PAUSE_NOTED_EVERY).isBefore(now)
-                    ? remembered.with(new StateWithRelapses.Cache(cache.filled(), now))
+                    ? remembered.with(new StateWithRelapses.Cache(cache.filled(), now, cache.stalledAt()))
                     : remembered;
         });
         return new TargetStates(states);

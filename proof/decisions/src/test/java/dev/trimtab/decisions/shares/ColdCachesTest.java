@@ -268,4 +268,33 @@ class ColdCachesTest {
                 end 21m
                 """)).containsOnlyKeys("a", "b", "s");
     }
+
+    @Test
+    void the_origin_keeps_room_for_the_cold_cache_of_a_dead_cdn_for_five_minutes() {
+        String outage = """
+                edge a weight=100 warm=95% cold=20%
+                edge b warm=95% cold=20%
+                origin o capacity=50%
+                1m fail a 100% *
+                1m30s fail b 100% *
+                """;
+
+        assertThat(lastShares(outage + "end 6m").get("o")).isLessThan(1_500);
+        assertThat(lastShares(outage + "end 7m").get("o")).isGreaterThan(4_000);
+    }
+
+    @Test
+    void a_short_outage_does_not_undo_the_warming_during_a_partial_fault() {
+        assertThat(lastShares("""
+                settings default probes=2
+                edge a weight=100 warm=95% cold=20%
+                edge b warm=95% cold=20%
+                origin o capacity=15%
+                1m fail a 100% *
+                1m10s fail b 100% * only=page2
+                40m fail b 100% *
+                40m30s fail b 0% *
+                end 43m
+                """)).doesNotContainKey("a");
+    }
 }

@@ -584,7 +584,7 @@ class DrainsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"2m fail b 30% *\n15m fail b 0% *", "2m fail b 100% * only=network", "2m fail b 6% *"})
+    @ValueSource(strings = {"2m fail b 30% *\n15m fail b 0% *", "2m fail b 100% * only=network", "2m fail b 15% *"})
     void a_running_drain_ends_if_the_errors_are_over_or_few_or_in_one_network(String errors) {
         assertThat(lastShares(DRAIN_IN_PARTS + errors + "\nend 25m")).doesNotContainKey("a");
     }

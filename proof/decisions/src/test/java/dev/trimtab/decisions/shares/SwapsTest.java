@@ -53,17 +53,10 @@ class SwapsTest {
                 """)).containsOnlyKeys("b");
     }
 
+    /** The swap could not be undone while the overload lasts. */
     @Test
-    void room_that_ends_an_overload_does_not_go_to_a_drain() {
-        assertThat(lastSharesIn("de", """
-                region de 50%
-                edge a weight=50 capacity=50%
-                edge b weight=50
-                0s pin p default a=100% until 2m
-                0s pin q de a=50%,b=50% until 2m
-                1m drain d b de until 1h
-                1m30s demand 200%
-                end 2m10s
-                """)).containsEntry("a", 5_000);
+    void a_drain_makes_no_swap_between_overloaded_cdns() {
+        assertThat(lastSharesIn("de", TWO_EDGES + "30s demand 130%\n2m drain d a de until 10m\nend 3m"))
+                .containsEntry("a", 5_000);
     }
 }
