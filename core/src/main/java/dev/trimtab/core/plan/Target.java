@@ -130,12 +130,12 @@ record Target(Situation situation, RegionId region, CdnId cdn) {
         return usersOnColdCache() && remembered().cache().stalledAt().isEmpty();
     }
 
-    /** Whether its cache has stalled for five minutes. Keeping room at the origin for its recovery then costs too many users. */
+    /** Whether it is dead, and its cache stalled five minutes ago. Keeping room at the origin for its recovery then costs too many users. */
     boolean longStalled() {
         return remembered()
                 .cache()
                 .stalledAt()
-                .filter(at -> situation.reached(at.plus(LONG_OUTAGE)))
+                .filter(at -> servesNothing() && situation.reached(at.plus(LONG_OUTAGE)))
                 .isPresent();
     }
 

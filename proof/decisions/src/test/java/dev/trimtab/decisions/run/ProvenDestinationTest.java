@@ -144,7 +144,7 @@ class ProvenDestinationTest {
         assertThat(all.served).hasSize(1);
         assertThat(all.name().decision().because())
                 .startsWith("users stay on a failing target")
-                .contains("edge-a keeps 50 % of the users")
+                .contains("edge-a keeps 50 %: edge-b is not proven to work")
                 .contains("edge-b passed in 1 of 2 networks after edge-a began to fail, 2 needed");
 
         all.lose("v1");
