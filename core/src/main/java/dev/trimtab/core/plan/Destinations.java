@@ -148,13 +148,14 @@ record Destinations(Situation situation, RegionId region, Planner.Refused refuse
     }
 
     /**
-     * Whether an edge without errors is far better than a target that is slow, or down in one network. Not with one answer: the
+     * Whether an edge without errors is far better than a target that is slow, down in one network, or has errors by its signal. Not with one answer: the
      * weights would soon move all users a second time.
      */
     private boolean servesFarBetter(Target edge, Target other) {
         boolean farBetter = (other.verdict().slowOnly() && TargetComparison.gains(other.verdict(), edge.verdict()))
                 || (TargetComparison.failsFarMore(other.verdict(), edge.verdict())
-                        && other.downIn().isPresent());
+                        && other.downIn().isPresent())
+                || SignalGate.failsFarMore(other, edge);
         return farBetter
                 && !situation.oneAnswer()
                 && staysUsable(edge)

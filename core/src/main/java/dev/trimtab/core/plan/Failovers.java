@@ -143,12 +143,6 @@ record Failovers(Situation situation, RegionId region, Planner.Refused refused) 
     private Optional<Departure> failover(Target from) {
         Verdict failing = from.verdict();
         String keeps = from + " keeps " + from.shareInWords(from.heldBp());
-        Optional<String> waits = waitsForOthers(from)
-                .map(until -> keeps + PlanReasons.until(until)
-                        + " at the latest: the other edges failed less than 5 min ago, or have errors");
-        if (waits.isPresent()) {
-            return Departure.of(from, from.heldBp(), Ranking.NONE, () -> waits);
-        }
         Guard helps = helps(failing);
         Ranking hoped = destinations().ranked(to -> lacksProof(failing, to) || helps.allows(to));
         Guard inOrder = helps.and(afterAwaitedEdge(failing, hoped.all().toList()));
@@ -157,7 +151,8 @@ record Failovers(Situation situation, RegionId region, Planner.Refused refused) 
         // Not earlier, or users would follow a flapping CDN back and forth.
         boolean lasting = (from.longDead() && failsNearlyAlways(failing))
                 || targets().anyMatch(page -> sorryPageDue(page, failing));
-        Guard guard = inOrder.unless(to -> lasting && betterThanNothing(to))
+        Guard guard = afterShortFault(from)
+                .and(inOrder.unless(to -> lasting && betterThanNothing(to)))
                 .and(to -> Guard.when(toEdge && !to.usable(), () -> "a working edge comes before " + to));
         Optional<Departure> departure =
                 guarded(from, guard, keeps, to -> !to.verdict().state().fails());
@@ -167,6 +162,18 @@ record Failovers(Situation situation, RegionId region, Planner.Refused refused) 
         return reports.isPresent()
                 ? Departure.of(from, from.heldBp(), Ranking.NONE, () -> reports.map(text -> keeps + text))
                 : departure;
+    }
+
+    /** Holds all targets during {@link #waitsForOthers}, except an origin that would be the first choice afterwards, too. */
+    private Guard afterShortFault(Target from) {
+        Optional<String> waits = waitsForOthers(from)
+                .map(until -> "users wait" + PlanReasons.until(until)
+                        + " at the latest, because the other edges failed less than 5 min ago, or have errors");
+        Guard guard = to -> waits;
+        return guard.unless(to -> waits.isPresent()
+                && !to.edge()
+                && to.faultless()
+                && destinations().ranked(Target::usable).best().contains(to));
     }
 
     /** The guards that compare a target with the failing one. */
@@ -292,10 +299,18 @@ record Failovers(Situation situation, RegionId region, Planner.Refused refused) 
                 .filter(other -> other.edge() && other.usable() && !other.drained())
                 .map(other -> {
                     Instant from = other.returns().takesFailoverFrom();
-                    return other.returns().worksAgain() || from.isAfter(lasts) ? from : lasts;
+                    return worksAgain(other) || from.isAfter(lasts) ? from : lasts;
                 })
                 .min(Instant::compareTo)
                 .flatMap(situation::pending);
+    }
+
+    /** A time without a verdict restarts the hold-down of an edge. That is no reason to wait if none of its probes has failed. */
+    private static boolean worksAgain(Target edge) {
+        return edge.returns().worksAgain()
+                || (edge.healthy()
+                        && edge.verdict().evidence().window().failed() == 0
+                        && edge.returns().leftLongAgo());
     }
 
     /** Whether a target has failed for as long as this sorry page requires. */

@@ -402,6 +402,11 @@ final class ReturnConditions {
         return target.usable() && works.isBefore(rested) ? works : rested;
     }
 
+    boolean leftLongAgo() {
+        return target.state() instanceof TargetState.Out out
+                && situation.reached(out.since().plus(JUST_LEFT));
+    }
+
     /** Whether it has not failed for five minutes if users left it after a fault. */
     boolean worksAgain() {
         return !target.remembered().afterFault() || !(target.state() instanceof TargetState.Out) || workedLately();

@@ -59,6 +59,12 @@ final class SignalGate {
         return errors(to).filter(any -> 2 * errorRatio(to) > failingPart(from));
     }
 
+    /** Whether a target has too many errors by its signal, and far more than another one. */
+    static boolean failsFarMore(Target target, Target other) {
+        return errorRatio(target) >= failingPart(other) + TargetComparison.LARGE
+                && errors(target).isPresent();
+    }
+
     /** The part of its requests that fail, by its signal or its newest probes, whichever is worse. */
     static double failingPart(Target target) {
         return Math.max(errorRatio(target), target.verdict().evidence().fresh().ratio());

@@ -309,4 +309,44 @@ class FailoversTest {
                 end 20m
                 """)).isEqualTo(Map.of("b", 3_000, "c", 7_000));
     }
+
+    @Test
+    void users_who_go_to_the_origin_do_not_wait_for_an_edge_with_errors() {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50
+                origin o
+                1m fail a 100% *
+                3m fail a 12% *
+                40m fail b 100% *
+                end 40m5s
+                """)).containsOnlyKeys("o");
+    }
+
+    @Test
+    void a_gap_in_the_reports_is_no_recent_fault_of_the_other_edge() {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50
+                1m fail a 100% *
+                3m fail a 0% *
+                20m silent default-0,default-1
+                22m heard default-0,default-1
+                23m fail b 100% *
+                end 23m5s
+                """)).containsOnlyKeys("a");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"fail a 100% *, 80, 5000", "drain d a * until 1h, 80, 5000", "fail a 100% *, 10, 10000"})
+    void a_standby_comes_before_a_cdn_whose_users_report_many_errors(String event, int errors, int keepsBp) {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50
+                edge s
+                1m signal b %d%%
+                3m %s
+                end 8m
+                """.formatted(errors, event))).containsEntry("b", keepsBp);
+    }
 }
