@@ -9,6 +9,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Where the users of a CDN go that is no longer configured. */
 @Tag("slow")
@@ -378,5 +380,19 @@ class RemovedCdnsTest {
                 end 3m
                 """).why().getLast().toString())
                 .contains("pin p of operator contains the removed CDN a", "until the others have capacity");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1m fail a 100% *;3m fail a 0% *, 100", "1m signal a 10%, 3334"})
+    void their_users_spare_a_cdn_that_returns_or_has_reported_errors(String before, int keepsBp) {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50
+                edge c weight=50
+                %s
+                25m remove c
+                end 26m
+                """.formatted(before.replace(';', '\n'))))
+                .isEqualTo(Map.of("a", keepsBp, "b", 10_000 - keepsBp));
     }
 }
