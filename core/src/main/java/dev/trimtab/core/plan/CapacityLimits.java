@@ -385,6 +385,11 @@ public final class CapacityLimits {
         return limits.stream().anyMatch(limit -> limit.cost(one) > 0 && limit.cost(other) > 0);
     }
 
+    /** Whether two regions share any limit. */
+    boolean anySharedBy(RegionId one, RegionId other) {
+        return limits.stream().anyMatch(limit -> limit.regions().containsAll(List.of(one, other)));
+    }
+
     /** Whether the published shares leave a target hardly any room. */
     boolean full(Target target) {
         return of(target).stream()

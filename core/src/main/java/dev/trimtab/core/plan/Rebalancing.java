@@ -173,11 +173,11 @@ record Rebalancing(Situation situation, CapacityLimits limits, Goals goals, BiCo
 
     /** The largest share of each target. */
     private Map<TargetStates.Key, Cap> caps() {
-        Optional<String> returning = returnUnderWay();
+
         Map<TargetStates.Key, Cap> caps = new TreeMap<>();
         for (Target to : situation.allTargets()) {
             Cap cap = goals.cap(to);
-            Optional<String> pause = cap.bp() > to.heldBp() ? returning.or(() -> pause(to)) : Optional.empty();
+            Optional<String> pause = cap.bp() > to.heldBp() ? returnUnderWay(to).or(() -> pause(to)) : Optional.empty();
             caps.put(to.key(), pause.isPresent() ? new Cap(0, pause) : cap);
         }
         return caps;
@@ -295,11 +295,16 @@ record Rebalancing(Situation situation, CapacityLimits limits, Goals goals, BiCo
                         && shares.of(to.cdn()) < to.shareIn(goals.shares().plan()));
     }
 
-    /** The next step of a return in any region also brings the other shares to their weights: one write, not two. */
-    private Optional<String> returnUnderWay() {
+    /**
+     * The next step of a return also brings the other shares to their weights: one write, not two. A return in another region counts
+     * only if both use the same capacity.
+     */
+    private Optional<String> returnUnderWay(Target to) {
         Duration soon = situation.failback().stepEvery().multipliedBy(2);
-        return situation.targetStates().byRegionAndCdn().values().stream()
-                .flatMap(one -> one.state() instanceof TargetState.Returning under
+        return situation.allTargets().stream()
+                .flatMap(other -> other.state() instanceof TargetState.Returning under
+                                && (to.region().equals(other.region())
+                                        || limits.anySharedBy(to.region(), other.region()))
                         ? situation.pending(under.steppedAt().plus(soon)).stream()
                         : Stream.empty())
                 .max(Instant::compareTo)

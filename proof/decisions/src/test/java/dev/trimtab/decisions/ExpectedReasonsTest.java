@@ -308,11 +308,11 @@ class ExpectedReasonsTest {
     }
 
     @Test
-    void a_new_weight_names_the_return_in_another_region_that_it_waits_for() {
+    void a_new_weight_names_the_return_that_needs_the_same_capacity() {
         assertThat(reasons("""
                 region de 30%
                 edge a weight=50
-                edge b weight=50
+                edge b weight=50 capacity=90%
                 1m drain d a de until 2m
                 3m weight b 150
                 end 4m

@@ -2,6 +2,7 @@ package dev.trimtab.decisions.shares;
 
 import static dev.trimtab.decisions.shares.Runs.allShares;
 import static dev.trimtab.decisions.shares.Runs.lastShares;
+import static dev.trimtab.decisions.shares.Runs.lastSharesIn;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Map;
@@ -91,5 +92,17 @@ class NewWeightsTest {
                 18m demand 108%
                 end 21m
                 """)).hasSize(3);
+    }
+
+    @Test
+    void a_new_weight_does_not_wait_for_a_return_in_another_region() {
+        assertThat(lastSharesIn("default", """
+                region de 50%
+                edge a weight=50
+                edge b weight=50
+                40m drain d a de until 41m
+                42m weight b 150
+                end 43m
+                """)).containsEntry("b", 7_500);
     }
 }
