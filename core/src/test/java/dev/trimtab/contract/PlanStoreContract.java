@@ -67,9 +67,7 @@ public abstract class PlanStoreContract {
         for (int i = 0; i < standings.size(); i++) {
             places.put(
                     new TargetStates.Key(RegionId.DEFAULT, new CdnId("cdn" + i)),
-                    new StateWithRelapses(standings.get(i), relapses)
-                            .with(new StateWithRelapses.Cache(
-                                    0.25 * i, NOW, i == 1 ? Optional.of(NOW.minusSeconds(5)) : Optional.empty())));
+                    new StateWithRelapses(standings.get(i), relapses).with(new StateWithRelapses.Cache(0.25 * i, NOW)));
         }
         TreeMap<ProviderId, DriftDecision> drift = new TreeMap<>();
         for (DriftDecision.Course course : DriftDecision.Course.values()) {

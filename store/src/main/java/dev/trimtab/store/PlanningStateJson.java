@@ -105,6 +105,26 @@ final class PlanningStateJson {
         }
     }
 
+    /** @param cacheAt names the entry, because an earlier version keeps the stall when it stores a newer one */
+    private record Stall(
+            @JsonProperty("cacheAt") Instant cacheAt,
+            @JsonProperty("since") Instant since) {}
+
+    private record StoredCache(
+            @JsonProperty("cacheFilled") double filled,
+            @JsonProperty("cacheAt") Instant at,
+            @JsonProperty("cacheStall") Optional<Stall> stall) {
+        static StoredCache of(Cache cache) {
+            return new StoredCache(
+                    cache.filled(), cache.at(), cache.stalledAt().map(since -> new Stall(cache.at(), since)));
+        }
+
+        Cache cache() {
+            return new Cache(
+                    filled, at, stall.filter(own -> own.cacheAt.equals(at)).map(Stall::since));
+        }
+    }
+
     private PlanningStateJson() {}
 
     static ObjectNode json(Memory memory) {
@@ -119,7 +139,7 @@ final class PlanningStateJson {
     private static ObjectNode json(TargetStates.Key key, StateWithRelapses place) {
         ObjectNode node = JSON.write(key).setAll(JSON.write(place.relapses()));
         if (!place.cache().equals(Cache.WARM)) {
-            node.setAll(JSON.write(place.cache()));
+            node.setAll(JSON.write(StoredCache.of(place.cache())));
         }
         place.slowness().ifPresent(slow -> node.setAll(JSON.write(slow)));
         node.put("standing", place.state().word());
@@ -167,7 +187,9 @@ final class PlanningStateJson {
                     new StateWithRelapses(
                             standing(key, place, stored.publication),
                             JSON.read(place, TargetState.Relapses.class),
-                            place.has("cacheAt") ? JSON.read(place, Cache.class) : Cache.WARM,
+                            place.has("cacheAt")
+                                    ? JSON.read(place, StoredCache.class).cache()
+                                    : Cache.WARM,
                             place.has("slowSince") ? Optional.of(JSON.read(place, Slowness.class)) : Optional.empty()));
         }
         return new Memory(

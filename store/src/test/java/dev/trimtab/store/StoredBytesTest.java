@@ -3,6 +3,7 @@ package dev.trimtab.store;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.contract.PlanStoreContract;
 import dev.trimtab.core.intervention.Intervention;
 import dev.trimtab.core.name.CdnId;
@@ -83,12 +84,21 @@ class StoredBytesTest {
         for (DrillRun run : runsOfEveryKind()) {
             row(run, DrillJson::json, DrillJson::read);
         }
+        row(stalled(Optional.of(NOW)), PlanningStateJson::json, json -> PlanningStateJson.read(WWW, json));
         try (InputStream stored = Objects.requireNonNull(getClass().getResourceAsStream("/stored-rows.jsonl"))) {
             assertThat(rows)
                     .containsExactlyElementsOf(new String(stored.readAllBytes(), StandardCharsets.UTF_8)
                             .lines()
                             .toList());
         }
+    }
+
+    @Test
+    void the_stall_of_a_cache_ends_when_an_earlier_version_stores_a_newer_entry() {
+        ObjectNode stored = PlanningStateJson.json(stalled(Optional.of(NOW)));
+        ((ObjectNode) stored.at("/places/0/cacheStall")).put("cacheAt", NOW.toString());
+
+        assertThat(PlanningStateJson.read(WWW, stored)).isEqualTo(stalled(Optional.empty()));
     }
 
     @Test
@@ -172,6 +182,10 @@ class StoredBytesTest {
     private static Memory out(Optional<Instant> failingSince) {
         return only(StateWithRelapses.IN.with(
                 new TargetState.Out(NOW, Duration.ofMinutes(20), Optional.empty(), failingSince)));
+    }
+
+    private static Memory stalled(Optional<Instant> since) {
+        return only(StateWithRelapses.IN.with(new StateWithRelapses.Cache(0.25, NOW.plusSeconds(60), since)));
     }
 
     private static Memory only(StateWithRelapses state) {

@@ -1,6 +1,5 @@
 package dev.trimtab.core.plan;
 
-import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.trimtab.core.name.ClockSkewGuard;
 import dev.trimtab.core.name.Shares;
 import java.time.Duration;
@@ -23,10 +22,7 @@ public record StateWithRelapses(
      * @param filled at time {@code at}, from 0 to 1
      * @param stalledAt since when it does not fill, because the CDN answers none of its users
      */
-    public record Cache(
-            @JsonProperty("cacheFilled") double filled,
-            @JsonProperty("cacheAt") Instant at,
-            @JsonProperty("cacheStalledAt") Optional<Instant> stalledAt) {
+    public record Cache(double filled, Instant at, Optional<Instant> stalledAt) {
         public static final Cache WARM = new Cache(1, Instant.EPOCH);
 
         /** Below this share a cache does not stay warm. */
