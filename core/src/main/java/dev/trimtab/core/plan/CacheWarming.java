@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /**
  * The first percent for a cold cache, when the origin's limit stops a move. Without users it would never warm up for the others.
@@ -34,9 +33,7 @@ record CacheWarming(Situation situation, CapacityLimits limits, Plan base, List<
                     Users few = users.part(CapacityLimits.TRICKLE_BP).onlyTo(to::equals);
                     if (few.bp() == CapacityLimits.TRICKLE_BP
                             && more.move(List.of(few)).isEmpty()) {
-                        plan = why == Why.FAILOVER && to.faultless()
-                                ? withUsersOfOrigins(more.plan(), to)
-                                : more.plan();
+                        plan = more.plan();
                         notes.accept(
                                 region,
                                 "the origin is at its limit: the other users follow when the cache of " + to
@@ -46,16 +43,6 @@ record CacheWarming(Situation situation, CapacityLimits limits, Plan base, List<
             }
         }
         return Proposal.of(situation, why, base, plan, false);
-    }
-
-    /** Users of an origin warm the cache faster than one percent does, and load the origin no more than before. */
-    private Plan withUsersOfOrigins(Plan plan, Target to) {
-        Allocation more = new Allocation(situation, limits, plan);
-        more.move(to.others()
-                .filter(origin -> !origin.edge() && origin.standsIn())
-                .map(origin -> new Users(origin, origin.shareIn(plan), Ranking.oneGroup(Stream.of(to))))
-                .toList());
-        return more.plan();
     }
 
     /** The edges that users who must leave will need: for their capacity, or because the others load the origin too much even when warm. */

@@ -512,7 +512,6 @@ public final class CapacityLimits {
 
     /** How much of a change the limits allow. A limit that is exceeded already must not be exceeded further. */
     Fit fit(Map<RegionId, SortedMap<CdnId, Integer>> from, Map<RegionId, SortedMap<CdnId, Integer>> to, Use use) {
-
         boolean reserve = demandMoves && (use == Use.LASTING || use == Use.WITH_RESERVE);
         double furthest = 1;
         Optional<Limit> by = Optional.empty();

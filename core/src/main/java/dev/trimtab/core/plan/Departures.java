@@ -67,10 +67,10 @@ sealed interface Departures permits Failovers, Drains, PartialMoves {
         Users users = new Users(from, from.heldBp(), destinations().safestFirst(guard::allows));
         if (users.mayMove()) {
             // The reasons of the region name drains, vetoes and gates already.
-            Optional<String> passedOver = guard.whyNotAny(others.stream().filter(excluded::allows));
+            Optional<String> passedOver = guard.reasonsAgainst(others.stream().filter(excluded::allows));
             return Optional.of(new Departure(users, Optional.empty(), passedOver));
         }
-        String holds = excluded.and(guard).whyNotAny(others.stream()).orElse("no other target works");
+        String holds = excluded.and(guard).reasonsAgainst(others.stream()).orElse("no other target works");
         return Optional.of(new Departure(users, Optional.of(keeps + ": " + holds), Optional.empty()));
     }
 

@@ -191,9 +191,9 @@ record Destinations(Situation situation, RegionId region, Planner.Refused refuse
         };
     }
 
-    /** A signal chooses the standby, but starts no change to another one. */
+    /** A signal chooses among equal targets, but starts no change from one standby to another. */
     private static boolean reportsErrorsBeforeUse(Target edge) {
-        return edge.weight() == 0 && !edge.standsIn() && SignalGate.errors(edge).isPresent();
+        return !edge.standsIn() && SignalGate.errors(edge).isPresent();
     }
 
     private static Rank rankOfStandby(Target edge) {

@@ -151,7 +151,7 @@ record Failovers(Situation situation, RegionId region, Planner.Refused refused) 
         // Not earlier, or users would follow a flapping CDN back and forth.
         boolean lasting = (from.longDead() && failsNearlyAlways(failing))
                 || targets().anyMatch(page -> sorryPageDue(page, failing));
-        Guard guard = afterShortFault(from)
+        Guard guard = whileFaultMayEnd(from)
                 .and(inOrder.unless(to -> lasting && betterThanNothing(to)))
                 .and(to -> Guard.when(toEdge && !to.usable(), () -> "a working edge comes before " + to));
         Optional<Departure> departure =
@@ -165,7 +165,7 @@ record Failovers(Situation situation, RegionId region, Planner.Refused refused) 
     }
 
     /** Holds all targets during {@link #waitsForOthers}, except an origin that would be the first choice afterwards, too. */
-    private Guard afterShortFault(Target from) {
+    private Guard whileFaultMayEnd(Target from) {
         Optional<String> waits = waitsForOthers(from)
                 .map(until -> "users wait" + PlanReasons.until(until)
                         + " at the latest, because the other edges failed less than 5 min ago, or have errors");
@@ -299,18 +299,23 @@ record Failovers(Situation situation, RegionId region, Planner.Refused refused) 
                 .filter(other -> other.edge() && other.usable() && !other.drained())
                 .map(other -> {
                     Instant from = other.returns().takesFailoverFrom();
-                    return worksAgain(other) || from.isAfter(lasts) ? from : lasts;
+                    return noRecentFault(other) || from.isAfter(lasts) ? from : lasts;
                 })
                 .min(Instant::compareTo)
                 .flatMap(situation::pending);
     }
 
-    /** A time without a verdict restarts the hold-down of an edge. That is no reason to wait if none of its probes has failed. */
-    private static boolean worksAgain(Target edge) {
+    /**
+     * Whether an edge has had no fault for five minutes. A gap in the reports restarts its hold-down, but is no fault. A restart may hide
+     * one, so the probes must reach back beyond the window.
+     */
+    private static boolean noRecentFault(Target edge) {
+        Evidence evidence = edge.verdict().evidence();
         return edge.returns().worksAgain()
                 || (edge.healthy()
-                        && edge.verdict().evidence().window().failed() == 0
-                        && edge.returns().leftLongAgo());
+                        && evidence.window().failed() == 0
+                        && evidence.halfHour().probes() > evidence.window().probes()
+                        && !edge.returns().justLeft());
     }
 
     /** Whether a target has failed for as long as this sorry page requires. */

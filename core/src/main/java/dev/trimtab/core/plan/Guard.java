@@ -29,7 +29,7 @@ interface Guard {
     }
 
     /** What holds these targets, each reason once; empty when nothing does. */
-    default Optional<String> whyNotAny(Stream<Target> targets) {
+    default Optional<String> reasonsAgainst(Stream<Target> targets) {
         return targets.flatMap(to -> whyNot(to).stream()).distinct().reduce((one, next) -> one + "; " + next);
     }
 }

@@ -158,7 +158,7 @@ record PartialMoves(Situation situation, RegionId region, Planner.Refused refuse
                                 to -> takesByWeight(to)
                                         || (from.ending() && to.returns().mayGainEarly())),
                 () -> explained
-                        .apply(guard.whyNotAny(targets().filter(candidate)))
+                        .apply(guard.reasonsAgainst(targets().filter(candidate)))
                         .map(why -> from + " gives up no users: " + why));
     }
 

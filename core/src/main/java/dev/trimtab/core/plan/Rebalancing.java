@@ -173,7 +173,6 @@ record Rebalancing(Situation situation, CapacityLimits limits, Goals goals, BiCo
 
     /** The largest share of each target. */
     private Map<TargetStates.Key, Cap> caps() {
-
         Map<TargetStates.Key, Cap> caps = new TreeMap<>();
         for (Target to : situation.allTargets()) {
             Cap cap = goals.cap(to);

@@ -402,9 +402,10 @@ final class ReturnConditions {
         return target.usable() && works.isBefore(rested) ? works : rested;
     }
 
-    boolean leftLongAgo() {
+    /** Whether users left it within the last five minutes. */
+    boolean justLeft() {
         return target.state() instanceof TargetState.Out out
-                && situation.reached(out.since().plus(JUST_LEFT));
+                && !situation.reached(out.since().plus(JUST_LEFT));
     }
 
     /** Whether it has not failed for five minutes if users left it after a fault. */

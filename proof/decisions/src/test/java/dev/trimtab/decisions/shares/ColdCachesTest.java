@@ -297,19 +297,4 @@ class ColdCachesTest {
                 end 43m
                 """)).doesNotContainKey("a");
     }
-
-    @Test
-    void users_of_the_origin_warm_the_cache_that_those_of_a_sorry_page_wait_for() {
-        assertThat(lastShares("""
-                edge a weight=50 warm=90% cold=10%
-                edge b weight=50 warm=90% cold=10%
-                origin o capacity=20%
-                static s
-                1m fail a 100% *
-                1m fail b 100% *
-                10m fail a 0% *
-                10m fail b 0% *
-                end 11m
-                """)).isEqualTo(Map.of("a", 1_900, "s", 8_100));
-    }
 }

@@ -349,4 +349,33 @@ class FailoversTest {
                 end 8m
                 """.formatted(errors, event))).containsEntry("b", keepsBp);
     }
+
+    @Test
+    void a_restart_does_not_hide_a_recent_fault_of_the_other_edge() {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50
+                1m fail a 100% *
+                3m fail a 0% *
+                15m fail a 100% *
+                17m fail a 0% *
+                17m10s restart
+                18m40s fail b 100% *
+                end 18m55s
+                """)).containsOnlyKeys("b");
+    }
+
+    @Test
+    void after_a_full_standby_the_cdn_with_the_fewest_reported_errors_is_next() {
+        assertThat(lastShares("""
+                edge a weight=60
+                edge b weight=20
+                edge c weight=20
+                edge s capacity=5%
+                1m signal b 80%
+                1m signal c 22%
+                3m fail a 100% *
+                end 4m
+                """)).isEqualTo(Map.of("b", 2_000, "c", 7_500, "s", 500));
+    }
 }
