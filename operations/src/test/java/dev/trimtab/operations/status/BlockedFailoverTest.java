@@ -329,7 +329,7 @@ class BlockedFailoverTest {
         assertThat(RoundProblems.blocked(world.loop().view().orElseThrow()))
                 .singleElement()
                 .satisfies(blocked -> assertThat(blocked.sentence())
-                        .contains("edge-a keeps 82 % until 10:03:05 UTC at the latest: the other edges failed"));
+                        .contains("edge-a keeps 82 %: users wait until 10:03:05 UTC at the latest, because the other"));
     }
 
     @Test
