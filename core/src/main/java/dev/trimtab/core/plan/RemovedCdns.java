@@ -119,12 +119,18 @@ public record RemovedCdns(Situation situation, CapacityLimits limits, BiConsumer
         Destinations order = new Destinations(situation, region, refused);
         Predicate<Target> works = to -> !to.sorryPage() && to.usable();
         Predicate<Target> first = to -> to.rested() && (to.edge() || to.weight() > 0);
-        Ranking to = order.safestFirst(works.and(first)).then(order.safestFirst(works.and(first.negate())));
+        Ranking to = safestFirst(order, works.and(first)).then(safestFirst(order, works.and(first.negate())));
         if (to.isEmpty()) {
             to = order.ranked(other -> !other.sorryPage() && !other.unhealthy() && !other.mayStillFail());
         }
         // Otherwise all of them would go to an origin, whatever it can carry.
         return to.isEmpty() || to.all().anyMatch(Target::edge) ? to : to.then(order.ranked(Target::sorryPage));
+    }
+
+    /** If that would give all users to CDNs that are still returning, the weights decide instead. */
+    private static Ranking safestFirst(Destinations order, Predicate<Target> may) {
+        Ranking safest = order.safestFirst(may);
+        return safest.best().stream().allMatch(Target::returnsAfterFault) ? order.ranked(may) : safest;
     }
 
     /**

@@ -395,4 +395,21 @@ class RemovedCdnsTest {
                 """.formatted(before.replace(';', '\n'))))
                 .isEqualTo(Map.of("a", keepsBp, "b", 10_000 - keepsBp));
     }
+
+    @Test
+    void a_few_reported_errors_elsewhere_do_not_send_all_their_users_to_a_returning_cdn() {
+        Map<String, Integer> shares = lastShares("""
+                edge a weight=10
+                edge b weight=60
+                edge c weight=60
+                1m fail a 100% *
+                3m fail a 0% *
+                24m signal b 3%
+                25m remove c
+                end 26m
+                """);
+
+        assertThat(shares).containsOnlyKeys("a", "b");
+        assertThat(shares.get("a")).as("by its weight").isLessThan(1_500);
+    }
 }
