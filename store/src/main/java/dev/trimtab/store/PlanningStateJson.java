@@ -105,7 +105,7 @@ final class PlanningStateJson {
         }
     }
 
-    /** @param cacheAt names the entry, because an earlier version keeps the stall when it stores a newer one */
+    /** Counts only while both have the same {@code cacheAt}: an earlier version stores a newer cache, and keeps the old stall. */
     private record Stall(
             @JsonProperty("cacheAt") Instant cacheAt,
             @JsonProperty("since") Instant since) {}

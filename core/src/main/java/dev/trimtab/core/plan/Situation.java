@@ -537,7 +537,7 @@ public record Situation(
         return reached(end) ? Optional.empty() : Optional.of(end);
     }
 
-    /** After a decision: until when time alone cannot change it. While users are away, a cache that warms up may do so at any moment. */
+    /** After a decision: until when time alone cannot change it. Unless all targets are in use, a cache that warms up may do so at any moment. */
     public Instant decidedUntil() {
         return !targetStates.allIn() && allTargets().stream().anyMatch(Target::warmsUp) ? now() : clock.firstWaitEnds();
     }

@@ -130,7 +130,7 @@ record Target(Situation situation, RegionId region, CdnId cdn) {
         return usersOnColdCache() && remembered().cache().stalledAt().isEmpty();
     }
 
-    /** Whether it is dead, and its cache stalled five minutes ago. Keeping room at the origin for its recovery then costs too many users. */
+    /** Whether it is dead, and its cache has stalled for five minutes. Keeping room at the origin for its recovery then costs too many users. */
     boolean longStalled() {
         return remembered()
                 .cache()
