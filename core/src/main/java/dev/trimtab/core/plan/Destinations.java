@@ -82,7 +82,7 @@ record Destinations(Situation situation, RegionId region, Planner.Refused refuse
             if (place.rank() == Rank.IN_USE) {
                 groups.add(equal);
             } else {
-                boolean byErrors = equal.stream().anyMatch(Destinations::reportsErrorsBeforeUse);
+                boolean byErrors = equal.stream().anyMatch(Destinations::signalAdvisesAgainst);
                 situation.name().fallbackOrder().stream()
                         .map(cdn -> situation.target(region, cdn))
                         .filter(equal::contains)
@@ -148,19 +148,18 @@ record Destinations(Situation situation, RegionId region, Planner.Refused refuse
     }
 
     /**
-     * Whether an edge without errors is far better than a target that is slow, down in one network, or has errors by its signal. Not with one answer: the
-     * weights would soon move all users a second time.
+     * Whether an edge whose probes pass is far better than a target that is slow, down in one network, or has errors by its signal.
+     * Not with one answer: the weights would soon move all users a second time.
      */
     private boolean servesFarBetter(Target edge, Target other) {
-        boolean farBetter = (other.verdict().slowOnly() && TargetComparison.gains(other.verdict(), edge.verdict()))
+        boolean byProbes = (other.verdict().slowOnly() && TargetComparison.gains(other.verdict(), edge.verdict()))
                 || (TargetComparison.failsFarMore(other.verdict(), edge.verdict())
-                        && other.downIn().isPresent())
-                || SignalGate.failsFarMore(other, edge);
-        return farBetter
+                        && other.downIn().isPresent());
+        return ((byProbes && SignalGate.errors(edge).isEmpty()) || SignalGate.failsFarMore(other, edge))
                 && !situation.oneAnswer()
                 && staysUsable(edge)
                 && (edge.in() || edge.reducedForLatency())
-                && !edge.anySignOfErrors()
+                && !edge.showsErrors()
                 && !TargetComparison.hasMoreErrors(edge.verdict(), other.verdict());
     }
 
@@ -192,12 +191,12 @@ record Destinations(Situation situation, RegionId region, Planner.Refused refuse
     }
 
     /** A signal chooses among equal targets, but starts no change from one standby to another. */
-    private static boolean reportsErrorsBeforeUse(Target edge) {
+    private static boolean signalAdvisesAgainst(Target edge) {
         return !edge.standsIn() && SignalGate.errors(edge).isPresent();
     }
 
     private static Rank rankOfStandby(Target edge) {
-        if (edge.showsErrors() || reportsErrorsBeforeUse(edge)) {
+        if (edge.showsErrors() || signalAdvisesAgainst(edge)) {
             return Rank.STANDBY_WITH_ERRORS;
         }
         boolean slow = edge.verdict().slowOnly()

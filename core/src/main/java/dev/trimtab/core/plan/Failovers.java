@@ -164,16 +164,22 @@ record Failovers(Situation situation, RegionId region, Planner.Refused refused) 
                 : departure;
     }
 
-    /** Holds all targets during {@link #waitsForOthers}, except an origin that would be the first choice afterwards, too. */
+    /** Holds all targets during {@link #waitsForOthers}, except an origin that would get all users afterwards, too. */
     private Guard whileFaultMayEnd(Target from) {
         Optional<String> waits = waitsForOthers(from)
                 .map(until -> "users wait" + PlanReasons.until(until)
                         + " at the latest, because the other edges failed less than 5 min ago, or have errors");
         Guard guard = to -> waits;
-        return guard.unless(to -> waits.isPresent()
-                && !to.edge()
+        return guard.unless(to -> waits.isPresent() && originTakesAll(to));
+    }
+
+    /** With a weight, or without room for all, an origin shares the users with an edge. It would take the room for that edge's misses. */
+    private boolean originTakesAll(Target to) {
+        return !to.edge()
+                && to.weight() == 0
                 && to.faultless()
-                && destinations().ranked(Target::usable).best().contains(to));
+                && situation.limits().roomFor(Target::leaving, to)
+                && destinations().ranked(Target::usable).best().contains(to);
     }
 
     /** The guards that compare a target with the failing one. */
@@ -306,8 +312,8 @@ record Failovers(Situation situation, RegionId region, Planner.Refused refused) 
     }
 
     /**
-     * Whether an edge has had no fault for five minutes. A gap in the reports restarts its hold-down, but is no fault. A restart may hide
-     * one, so the probes must reach back beyond the window.
+     * Whether no agent has seen an edge fail for five minutes. A gap in the reports restarts its hold-down, but does not count here.
+     * A restart forgets failures that agents saw, so the probes must reach back beyond the window.
      */
     private static boolean noRecentFault(Target edge) {
         Evidence evidence = edge.verdict().evidence();

@@ -1,5 +1,6 @@
 package dev.trimtab.decisions.shares;
 
+import static dev.trimtab.decisions.shares.Runs.allShares;
 import static dev.trimtab.decisions.shares.Runs.lastShares;
 import static dev.trimtab.decisions.shares.Runs.run;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -324,6 +325,34 @@ class FailoversTest {
     }
 
     @Test
+    void a_small_origin_keeps_its_room_for_the_misses_of_the_edge_that_users_wait_for() {
+        assertThat(lastShares("""
+                edge a weight=50 warm=95% cold=20%
+                edge b weight=50 warm=95% cold=20%
+                origin o capacity=50%
+                1m fail a 100% *
+                3m fail a 12% *
+                20m fail b 100% *
+                end 24m
+                """)).doesNotContainKey("b");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"weight=10", "weight=10 capacity=30%"})
+    void an_origin_with_a_weight_does_not_end_the_wait_for_an_edge_that_has_just_failed(String origin) {
+        assertThat(allShares("""
+                edge a weight=50
+                edge b weight=50
+                origin o %s
+                1m fail a 100%% *
+                3m fail a 0%% *
+                5m fail b 100%% *
+                5m20s fail b 0%% *
+                end 7m
+                """.formatted(origin))).hasSize(2);
+    }
+
+    @Test
     void a_gap_in_the_reports_is_no_recent_fault_of_the_other_edge() {
         assertThat(lastShares("""
                 edge a weight=50
@@ -338,16 +367,23 @@ class FailoversTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"fail a 100% *, 80, 5000", "drain d a * until 1h, 80, 5000", "fail a 100% *, 10, 10000"})
-    void a_standby_comes_before_a_cdn_whose_users_report_many_errors(String event, int errors, int keepsBp) {
+    @CsvSource({
+        "fail a 100% *, 80, 0, 5000",
+        "fail a 100% *, 80, 3, 5000",
+        "drain d a * until 1h, 80, 0, 5000",
+        "fail a 100% *, 10, 0, 10000"
+    })
+    void a_standby_comes_before_a_cdn_whose_users_report_many_errors(
+            String event, int errors, int atStandby, int keepsBp) {
         assertThat(lastShares("""
                 edge a weight=50
                 edge b weight=50
                 edge s
                 1m signal b %d%%
+                1m signal s %d%%
                 3m %s
                 end 8m
-                """.formatted(errors, event))).containsEntry("b", keepsBp);
+                """.formatted(errors, atStandby, event))).containsEntry("b", keepsBp);
     }
 
     @Test
