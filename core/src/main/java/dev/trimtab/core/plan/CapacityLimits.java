@@ -222,6 +222,13 @@ public final class CapacityLimits {
         return more;
     }
 
+    /** The same for all configured rules. */
+    CapacityLimits andAllRules() {
+        return and(situation.spec().safetyRules().stream()
+                .filter(SafetyRuleSpec::shortens)
+                .toList());
+    }
+
     /** With a limit for the share of one target. */
     CapacityLimits and(Target target, String what, int limitBp) {
         CapacityLimits more = new CapacityLimits(this, tolerated);

@@ -107,6 +107,13 @@ record Destinations(Situation situation, RegionId region, Planner.Refused refuse
         return ranking.lastInGroup(to -> keepsItsSteps(to, ranking));
     }
 
+    /** For the users of a removed CDN. In a group with any errors, the weights decide: a few errors must not move everybody. */
+    Ranking returningLast(Predicate<Target> may) {
+        Ranking ranking = ranked(may);
+        return ranking.lastInGroup(
+                to -> keepsItsSteps(to, ranking) && ranking.groupOf(to).noneMatch(Target::anySignOfErrors));
+    }
+
     /** A CDN that returns after a fault takes only the rest, if the others of its group are healthy edges and one has proven that it carries more. */
     private boolean keepsItsSteps(Target to, Ranking ranking) {
         List<Target> others =
@@ -152,10 +159,11 @@ record Destinations(Situation situation, RegionId region, Planner.Refused refuse
      * Not with one answer: the weights would soon move all users a second time.
      */
     private boolean servesFarBetter(Target edge, Target other) {
-        boolean byProbes = (other.verdict().slowOnly() && TargetComparison.gains(other.verdict(), edge.verdict()))
-                || (TargetComparison.failsFarMore(other.verdict(), edge.verdict())
-                        && other.downIn().isPresent());
-        return ((byProbes && SignalGate.errors(edge).isEmpty()) || SignalGate.failsFarMore(other, edge))
+        boolean farBetterByProbes =
+                (other.verdict().slowOnly() && TargetComparison.gains(other.verdict(), edge.verdict()))
+                        || (TargetComparison.failsFarMore(other.verdict(), edge.verdict())
+                                && other.downIn().isPresent());
+        return ((farBetterByProbes && SignalGate.errors(edge).isEmpty()) || SignalGate.failsFarMore(other, edge))
                 && !situation.oneAnswer()
                 && staysUsable(edge)
                 && (edge.in() || edge.reducedForLatency())

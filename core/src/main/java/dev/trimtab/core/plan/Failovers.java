@@ -173,12 +173,12 @@ record Failovers(Situation situation, RegionId region, Planner.Refused refused) 
         return guard.unless(to -> waits.isPresent() && originTakesAll(to));
     }
 
-    /** With a weight, or without room for all, an origin shares the users with an edge. It would take the room for that edge's misses. */
+    /** Whether it is an origin that would get all users. One that gets only a part would use the room that an edge's cache misses need. */
     private boolean originTakesAll(Target to) {
         return !to.edge()
                 && to.weight() == 0
                 && to.faultless()
-                && situation.limits().roomFor(Target::leaving, to)
+                && situation.limits().andAllRules().roomFor(Target::leaving, to)
                 && destinations().ranked(Target::usable).best().contains(to);
     }
 

@@ -6,7 +6,6 @@ import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.plan.Overflow.Recovered;
 import dev.trimtab.core.plan.Planner.Proposal;
 import dev.trimtab.core.plan.Planner.Refused;
-import dev.trimtab.core.spec.SafetyRuleSpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -56,10 +55,7 @@ public record RemovedCdns(Situation situation, CapacityLimits limits, BiConsumer
             return current;
         }
         // First within the custom rules. Users who do not fit there cannot stay, so the rules do not stop them.
-        List<SafetyRuleSpec> rules = situation.spec().safetyRules().stream()
-                .filter(SafetyRuleSpec::shortens)
-                .toList();
-        Allocation withinRules = new Allocation(situation, limits.and(rules), current);
+        Allocation withinRules = new Allocation(situation, limits.andAllRules(), current);
         withinRules.moveWithRoom(
                 usersIn(current, refused).stream()
                         .map(users -> users.onlyTo(to -> !to.sorryPage() && !to.mayStillFail()))
@@ -119,18 +115,12 @@ public record RemovedCdns(Situation situation, CapacityLimits limits, BiConsumer
         Destinations order = new Destinations(situation, region, refused);
         Predicate<Target> works = to -> !to.sorryPage() && to.usable();
         Predicate<Target> first = to -> to.rested() && (to.edge() || to.weight() > 0);
-        Ranking to = safestFirst(order, works.and(first)).then(safestFirst(order, works.and(first.negate())));
+        Ranking to = order.returningLast(works.and(first)).then(order.ranked(works.and(first.negate())));
         if (to.isEmpty()) {
             to = order.ranked(other -> !other.sorryPage() && !other.unhealthy() && !other.mayStillFail());
         }
         // Otherwise all of them would go to an origin, whatever it can carry.
         return to.isEmpty() || to.all().anyMatch(Target::edge) ? to : to.then(order.ranked(Target::sorryPage));
-    }
-
-    /** If that would give all users to CDNs that are still returning, the weights decide instead. */
-    private static Ranking safestFirst(Destinations order, Predicate<Target> may) {
-        Ranking safest = order.safestFirst(may);
-        return safest.best().stream().allMatch(Target::returnsAfterFault) ? order.ranked(may) : safest;
     }
 
     /**

@@ -337,6 +337,20 @@ class FailoversTest {
                 """)).doesNotContainKey("b");
     }
 
+    @Test
+    void a_short_fault_sends_nobody_to_an_origin_whose_share_a_rule_limits() {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50
+                origin o atMost=30%
+                1m fail a 100% *
+                3m fail a 12% *
+                20m fail b 100% *
+                20m20s fail b 0% *
+                end 24m
+                """)).containsOnlyKeys("b");
+    }
+
     @ParameterizedTest
     @CsvSource({"weight=10", "weight=10 capacity=30%"})
     void an_origin_with_a_weight_does_not_end_the_wait_for_an_edge_that_has_just_failed(String origin) {

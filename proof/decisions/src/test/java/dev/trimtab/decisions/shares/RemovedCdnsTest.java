@@ -383,8 +383,8 @@ class RemovedCdnsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"1m fail a 100% *;3m fail a 0% *, 100", "1m signal a 10%, 3334"})
-    void their_users_spare_a_cdn_that_returns_or_has_reported_errors(String before, int keepsBp) {
+    @CsvSource({"1m fail a 100% *;3m fail a 0% *, 100", "1m signal a 25%, 3334", "1m signal a 3%, 5000"})
+    void their_users_spare_a_cdn_that_returns_or_has_many_reported_errors(String before, int keepsBp) {
         assertThat(lastShares("""
                 edge a weight=50
                 edge b weight=50
