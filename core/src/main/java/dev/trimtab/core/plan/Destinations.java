@@ -103,21 +103,28 @@ record Destinations(Situation situation, RegionId region, Planner.Refused refuse
 
     /** For users who all leave at once: within each group, targets with errors and those that are still returning come last. */
     Ranking safestFirst(Predicate<Target> may) {
-        Ranking ranking = ranked(may).lastInGroup(Target::anySignOfErrors);
-        return ranking.lastInGroup(to -> keepsItsSteps(to, ranking));
+        return ranked(may).lastInGroup(Destinations::hasSaferPeer).lastInGroup(this::keepsItsSteps);
     }
 
-    /** For the users of a removed CDN. In a group with any errors, the weights decide: a few errors must not move everybody. */
-    Ranking returningLast(Predicate<Target> may) {
-        Ranking ranking = ranked(may);
-        return ranking.lastInGroup(
-                to -> keepsItsSteps(to, ranking) && ranking.groupOf(to).noneMatch(Target::anySignOfErrors));
+    /** A few errors are no reason to fill an origin, or a CDN that is still returning. These must fail clearly less. */
+    private static boolean hasSaferPeer(Target to, List<Target> group) {
+        double errors = Math.max(
+                SignalGate.failingPart(to), to.verdict().evidence().window().ratio());
+        Predicate<Target> provenEdge = peer -> peer.edge()
+                && !peer.returnsAfterFault()
+                && !peer.anySignOfErrors()
+                && SignalGate.errorRatio(peer) <= errors;
+        return to.anySignOfErrors()
+                && group.stream()
+                        .filter(peer -> !peer.equals(to))
+                        .anyMatch(provenEdge.or(
+                                peer -> SignalGate.failingPart(peer) + TargetComparison.GAIN_MIN <= errors));
     }
 
     /** A CDN that returns after a fault takes only the rest, if the others of its group are healthy edges and one has proven that it carries more. */
-    private boolean keepsItsSteps(Target to, Ranking ranking) {
+    private boolean keepsItsSteps(Target to, List<Target> group) {
         List<Target> others =
-                ranking.groupOf(to).filter(other -> !other.returnsAfterFault()).toList();
+                group.stream().filter(other -> !other.returnsAfterFault()).toList();
         return to.returnsAfterFault()
                 && others.stream().allMatch(other -> other.availableEdge() && !regionsCompeteFor(other))
                 && others.stream().anyMatch(other -> other.heldBp() > to.heldBp());

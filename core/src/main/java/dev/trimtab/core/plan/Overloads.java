@@ -93,7 +93,8 @@ record Overloads(Situation situation, CapacityLimits limits) {
                 Predicate<Target> worse = other -> (limit.allows(plan) && onlyForOverload(other))
                         || errorsOutweighOverload(limits.excess(limit, plan), from, other);
                 // A CDN that returns after a fault keeps to its steps while the others of its group have room.
-                Ranking to = Overflow.insteadOf(from, full, recovered).lastInGroup(Target::returnsAfterFault);
+                Ranking to =
+                        Overflow.insteadOf(from, full, recovered).lastInGroup((one, group) -> one.returnsAfterFault());
                 Users users = new Users(from, (int) Math.ceil(from.shareIn(plan) * part), to.only(worse.negate()));
                 leaving.merge(from.key(), users, (one, other) -> one.bp() > other.bp() ? one : other);
             }

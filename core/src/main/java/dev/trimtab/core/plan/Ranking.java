@@ -2,6 +2,7 @@ package dev.trimtab.core.plan;
 
 import dev.trimtab.core.name.CdnId;
 import java.util.List;
+import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -34,10 +35,6 @@ record Ranking(List<List<Target>> groups) {
         return all().map(Target::cdn).toList();
     }
 
-    Stream<Target> groupOf(Target target) {
-        return groups.stream().filter(group -> group.contains(target)).flatMap(List::stream);
-    }
-
     Ranking only(Predicate<Target> allowed) {
         return new Ranking(groups.stream()
                 .map(group -> group.stream().filter(allowed).toList())
@@ -53,10 +50,10 @@ record Ranking(List<List<Target>> groups) {
         return only(which).then(only(which.negate()));
     }
 
-    /** With some targets after the others of their group. */
-    Ranking lastInGroup(Predicate<Target> which) {
+    /** With some targets after the others of their group. The test gets a target and its group. */
+    Ranking lastInGroup(BiPredicate<Target, List<Target>> which) {
         return groups.stream()
-                .map(group -> oneGroup(group.stream()).preferring(which.negate()))
+                .map(group -> oneGroup(group.stream()).preferring(to -> !which.test(to, group)))
                 .reduce(NONE, Ranking::then);
     }
 }

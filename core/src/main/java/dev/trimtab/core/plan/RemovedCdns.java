@@ -115,7 +115,7 @@ public record RemovedCdns(Situation situation, CapacityLimits limits, BiConsumer
         Destinations order = new Destinations(situation, region, refused);
         Predicate<Target> works = to -> !to.sorryPage() && to.usable();
         Predicate<Target> first = to -> to.rested() && (to.edge() || to.weight() > 0);
-        Ranking to = order.returningLast(works.and(first)).then(order.ranked(works.and(first.negate())));
+        Ranking to = order.safestFirst(works.and(first)).then(order.ranked(works.and(first.negate())));
         if (to.isEmpty()) {
             to = order.ranked(other -> !other.sorryPage() && !other.unhealthy() && !other.mayStillFail());
         }

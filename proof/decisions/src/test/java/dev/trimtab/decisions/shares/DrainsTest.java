@@ -10,6 +10,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Where drained users go, and which drains are refused. */
@@ -587,5 +588,31 @@ class DrainsTest {
     @ValueSource(strings = {"2m fail b 30% *\n15m fail b 0% *", "2m fail b 100% * only=network", "2m fail b 15% *"})
     void a_running_drain_ends_if_the_errors_are_over_or_few_or_in_one_network(String errors) {
         assertThat(lastShares(DRAIN_IN_PARTS + errors + "\nend 25m")).doesNotContainKey("a");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"origin o weight=5, 3, 9231", "origin o weight=5, 10, 4800", "edge o weight=5, 3, 4800"})
+    void a_few_reported_errors_send_all_users_to_another_edge_but_not_to_an_origin(String other, int errors, int bp) {
+        assertThat(lastShares("""
+                edge b weight=60
+                edge c weight=60
+                %s
+                2m signal b %d%%
+                3m drain d c * until 1h
+                end 4m
+                """.formatted(other, errors))).isEqualTo(Map.of("b", bp, "o", 10_000 - bp));
+    }
+
+    @Test
+    void of_two_cdns_with_reported_errors_the_far_better_one_gets_the_users() {
+        assertThat(lastShares("""
+                edge a weight=40
+                edge b weight=40
+                edge c weight=20
+                2m signal a 15%
+                2m signal b 3%
+                3m drain d c * until 1h
+                end 4m
+                """)).isEqualTo(Map.of("a", 4_000, "b", 6_000));
     }
 }

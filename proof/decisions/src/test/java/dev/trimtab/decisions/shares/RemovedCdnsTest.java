@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Where the users of a CDN go that is no longer configured. */
 @Tag("slow")
@@ -383,8 +384,8 @@ class RemovedCdnsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"1m fail a 100% *;3m fail a 0% *, 100", "1m signal a 25%, 3334", "1m signal a 3%, 5000"})
-    void their_users_spare_a_cdn_that_returns_or_has_many_reported_errors(String before, int keepsBp) {
+    @CsvSource({"1m fail a 100% *;3m fail a 0% *, 100", "1m signal a 3%, 3334"})
+    void their_users_spare_a_cdn_that_returns_or_has_reported_errors(String before, int keepsBp) {
         assertThat(lastShares("""
                 edge a weight=50
                 edge b weight=50
@@ -396,20 +397,18 @@ class RemovedCdnsTest {
                 .isEqualTo(Map.of("a", keepsBp, "b", 10_000 - keepsBp));
     }
 
-    @Test
-    void a_few_reported_errors_elsewhere_do_not_send_all_their_users_to_a_returning_cdn() {
-        Map<String, Integer> shares = lastShares("""
+    @ParameterizedTest
+    @ValueSource(strings = {"remove c", "drain d c * until 1h", "fail c 100% *"})
+    void a_few_reported_errors_elsewhere_send_no_users_to_a_returning_cdn(String event) {
+        assertThat(lastShares("""
                 edge a weight=10
                 edge b weight=60
                 edge c weight=60
-                1m fail a 100% *
-                3m fail a 0% *
-                24m signal b 3%
-                25m remove c
+                1m fail a 100%% *
+                3m fail a 0%% *
+                24m signal b 3%%
+                25m %s
                 end 26m
-                """);
-
-        assertThat(shares).containsOnlyKeys("a", "b");
-        assertThat(shares.get("a")).as("by its weight").isLessThan(1_500);
+                """.formatted(event))).isEqualTo(Map.of("a", 100, "b", 9_900));
     }
 }
