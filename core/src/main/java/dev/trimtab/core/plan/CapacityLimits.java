@@ -222,8 +222,8 @@ public final class CapacityLimits {
         return more;
     }
 
-    /** The same for all configured rules. */
-    CapacityLimits andAllRules() {
+    /** The same for every configured rule that shortens moves. */
+    CapacityLimits andRulesOnShares() {
         return and(situation.spec().safetyRules().stream()
                 .filter(SafetyRuleSpec::shortens)
                 .toList());

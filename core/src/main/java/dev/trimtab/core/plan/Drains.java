@@ -36,9 +36,9 @@ record Drains(Situation situation, RegionId region, Planner.Refused refused) imp
                                         ? " has not been seen to work since it failed"
                                         : " has no verdict, and only a new drain goes on without one")))
                 .or(() -> Guard.when(
-                        !drain.overridesLiveEdge() && bringsManyErrors(from, to), () -> to + " has many errors"))
-                .or(() -> Guard.when(
-                        badDetour(from, to), () -> to + " is no replacement for an edge that a safety rule holds"));
+                        !drain.overridesLiveEdge() && bringsManyErrors(from, to),
+                        () -> to + " has many errors (" + to.healthInNumbers() + ")"))
+                .or(() -> badDetour(from, to));
     }
 
     /** Whether all targets but drained origins have been down for as long as the sorry page requires. */
@@ -65,13 +65,15 @@ record Drains(Situation situation, RegionId region, Planner.Refused refused) imp
     }
 
     /** If a rule keeps users off a target, a drain is held instead of sending them to the origin or to a doubtful edge. */
-    boolean badDetour(Target from, Target to) {
+    Optional<String> badDetour(Target from, Target to) {
         boolean diverted =
                 !refused.shortening().isEmpty() || targets().anyMatch(other -> other.edge() && refused.refuses(other));
         boolean canWait =
                 from.usable() && !from.failsPartly() && SignalGate.errors(from).isEmpty();
         boolean doubtful = to.failsPartly() ? !from.unhealthy() : canWait && !to.rested();
-        return diverted && (!to.edge() || doubtful);
+        return Guard.when(
+                diverted && (!to.edge() || doubtful),
+                () -> to + " is no replacement for an edge that a safety rule holds");
     }
 
     /**

@@ -178,7 +178,7 @@ record Failovers(Situation situation, RegionId region, Planner.Refused refused) 
         return !to.edge()
                 && to.weight() == 0
                 && to.faultless()
-                && situation.limits().andAllRules().roomFor(Target::leaving, to)
+                && situation.limits().andRulesOnShares().roomFor(Target::leaving, to)
                 && destinations().ranked(Target::usable).best().contains(to);
     }
 
@@ -186,7 +186,7 @@ record Failovers(Situation situation, RegionId region, Planner.Refused refused) 
     private Guard helps(Verdict failing) {
         Guard better = to -> to.sorryPage()
                 ? sorryPageWaits(to, failing)
-                : notBetter(failing, to).or(() -> failedLately(to)).or(() -> originWaits(failing, to));
+                : notBetter(failing, to).or(to.returns()::justFailed).or(() -> originWaits(failing, to));
         return better.unless(sorryPageOrBetter(failing));
     }
 
@@ -199,26 +199,18 @@ record Failovers(Situation situation, RegionId region, Planner.Refused refused) 
         CdnId from = failing.target().cdn();
         return Optional.of(
                 other.proof().covers(from)
-                        ? to + " is not clearly better (" + failed(other) + " latest probes failed there, "
-                                + failed(failing) + " at " + from + ")"
+                        ? to + " is not clearly better (" + other.evidence().last() + " latest probes failed there, "
+                                + failing.evidence().last() + " at " + from + ")"
                         : to + " is not proven to work (" + other.proof().sentence(to.cdn(), from) + ")");
-    }
-
-    private static String failed(Verdict verdict) {
-        ProbeCounts probes = verdict.evidence().last();
-        return probes.failed() + " of " + probes.probes();
-    }
-
-    private Optional<String> failedLately(Target to) {
-        return situation
-                .pending(to.returns().takesFailoverFrom())
-                .map(end -> to + " has just failed too, and takes no users" + PlanReasons.until(end));
     }
 
     /** A sorry page that {@link #sorryPageOrBetter} does not allow is always held. */
     private Optional<String> sorryPageWaits(Target page, Verdict failing) {
         if (!failsNearlyAlways(failing)) {
-            return Optional.of("the sorry page " + page + " waits, because some requests passed in the last minutes");
+            Evidence evidence = failing.evidence();
+            ProbeCounts probes = evidence.present().nearlyAllFailed() ? evidence.window() : evidence.present();
+            return Optional.of("the sorry page " + page + " waits until 90 % of the probes fail (" + probes + " at "
+                    + failing.target().cdn() + ")");
         }
         return Optional.of("the sorry page " + page + " waits"
                 + situation
@@ -253,7 +245,7 @@ record Failovers(Situation situation, RegionId region, Planner.Refused refused) 
     /** Whether a working edge lacks only its proof. */
     private boolean lacksProof(Verdict failing, Target other) {
         return other.edge()
-                && situation.reached(other.returns().takesFailoverFrom())
+                && other.returns().justFailed().isEmpty()
                 && TargetComparison.unproven(failing, other.verdict());
     }
 
@@ -305,23 +297,10 @@ record Failovers(Situation situation, RegionId region, Planner.Refused refused) 
                 .filter(other -> other.edge() && other.usable() && !other.drained())
                 .map(other -> {
                     Instant from = other.returns().takesFailoverFrom();
-                    return noRecentFault(other) || from.isAfter(lasts) ? from : lasts;
+                    return other.returns().noRecentFault() || from.isAfter(lasts) ? from : lasts;
                 })
                 .min(Instant::compareTo)
                 .flatMap(situation::pending);
-    }
-
-    /**
-     * Whether no agent has seen an edge fail for five minutes. A gap in the reports restarts its hold-down, but does not count here.
-     * A restart forgets failures that agents saw, so the probes must reach back beyond the window.
-     */
-    private static boolean noRecentFault(Target edge) {
-        Evidence evidence = edge.verdict().evidence();
-        return edge.returns().worksAgain()
-                || (edge.healthy()
-                        && evidence.window().failed() == 0
-                        && evidence.halfHour().probes() > evidence.window().probes()
-                        && !edge.returns().justLeft());
     }
 
     /** Whether a target has failed for as long as this sorry page requires. */

@@ -2,7 +2,7 @@ package dev.trimtab.core.plan;
 
 import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.spec.FailbackSpec;
-import java.util.function.Predicate;
+import java.util.Optional;
 
 /** Where users of a full target may go in one region: because it is overloaded, or to make room for others. */
 record Overflow(Situation situation, RegionId region, Planner.Refused refused) {
@@ -24,45 +24,70 @@ record Overflow(Situation situation, RegionId region, Planner.Refused refused) {
 
     /** Targets for the users of a full one. Empty when a pin keeps them there, or when it does not work. */
     static Ranking insteadOf(Target full, Planner.Refused refused, Recovered recovered) {
-        return new Overflow(full.situation(), full.region(), refused).othersThan(full, recovered);
-    }
-
-    private Ranking othersThan(Target full, Recovered recovered) {
-        if (situation.pinned(region) || full.unhealthy()) {
+        Situation situation = full.situation();
+        if (situation.pinned(full.region()) || full.unhealthy()) {
             return Ranking.NONE;
         }
-        boolean approved =
-                recovered == Recovered.IF_APPROVED || situation.failback().mode() != FailbackSpec.Mode.MANUAL;
+        Guard guard = guard(full, refused, recovered);
+        return new Destinations(situation, full.region(), refused)
+                .ranked(
+                        to -> !to.equals(full) && !to.sorryPage() && guard.allows(to),
+                        to -> to.healthy()
+                                && (to.in() || to.returning())
+                                && SignalGate.errors(to).isEmpty());
+    }
+
+    /** What keeps the users of a full target from another one. */
+    static Guard guard(Target full, Planner.Refused refused, Recovered recovered) {
+        Overflow overflow = new Overflow(full.situation(), full.region(), refused);
+        Guard works = to -> overflow.lacksHealth(full, to, recovered);
+        Drains drains = new Drains(full.situation(), full.region(), refused);
+        return works.and(
+                        to -> Guard.when(
+                                NewOutage.mayBeUnnoticedAt(to),
+                                () ->
+                                        "an outage that has just begun elsewhere may reach this region, so users wait for one round of probes"))
+                .and(Overflow::faultOfOtherRegion)
+                .and(to -> recovered == Recovered.RESTED ? drains.badDetour(full, to) : Optional.empty())
+                .and(to -> recovered == Recovered.ANY
+                        ? overflow.noBetterThanFailing(to)
+                        : overflow.tooEarly(to, recovered))
+                .and(to -> to.returns().justFailed());
+    }
+
+    private Optional<String> lacksHealth(Target full, Target to, Recovered recovered) {
+        if ((recovered == Recovered.ALLOWED || recovered == Recovered.IF_APPROVED) && sameErrors(full, to)) {
+            return Optional.empty();
+        }
+        if (!full.usable()) {
+            return Optional.of("users stay until " + full + " is known to work, or to be at fault");
+        }
         double tolerated = toleratedFailureRatio(recovered);
-        boolean overload = recovered == Recovered.ALLOWED || recovered == Recovered.IF_APPROVED;
-        Predicate<Target> works = to -> to.healthy()
+        boolean works = to.healthy()
                 || (to.in() && to.withoutErrors())
                 || takesOverflowBelow(to, tolerated)
                 || (to.slowEdge()
                         && (recovered == Recovered.ANY
                                 || (!TargetComparison.hasErrors(to.verdict())
                                         && SignalGate.errors(to).isEmpty())));
-        Predicate<Target> mayComeBack = to -> approved
-                && (to.returns().open()
-                        || (recovered == Recovered.ALLOWED && to.returns().mayGainEarly()))
-                && (to.rested()
-                        || to.reducedForLatency()
-                        || (recovered != Recovered.RESTED && to.returns().worksAgain()));
-        Predicate<Target> allowed = recovered == Recovered.ANY ? this::betterThanFailing : mayComeBack.or(Target::in);
-        return new Destinations(situation, region, refused)
-                .ranked(
-                        to -> !to.cdn().equals(full.cdn())
-                                && !to.sorryPage()
-                                && ((full.usable() && works.test(to)) || (overload && sameErrors(full, to)))
-                                && !NewOutage.mayBeUnnoticedAt(to)
-                                && !sharesFaultOfOtherRegion(to)
-                                && !(recovered == Recovered.RESTED
-                                        && new Drains(situation, region, refused).badDetour(full, to))
-                                && situation.reached(to.returns().takesFailoverFrom())
-                                && allowed.test(to),
-                        to -> to.healthy()
-                                && (to.in() || to.returning())
-                                && SignalGate.errors(to).isEmpty());
+        return Guard.when(!works, () -> to + " is not healthy (" + to.healthInNumbers() + ")");
+    }
+
+    /** Holds a CDN that users have left. */
+    private Optional<String> tooEarly(Target to, Recovered recovered) {
+        if (to.in()) {
+            return Optional.empty();
+        }
+        ReturnConditions returns = to.returns();
+        if (recovered != Recovered.IF_APPROVED && situation.failback().mode() == FailbackSpec.Mode.MANUAL) {
+            return Optional.of(to + " takes users" + Goals.ASKS_FIRST);
+        }
+        boolean rested =
+                to.rested() || to.reducedForLatency() || (recovered != Recovered.RESTED && returns.worksAgain());
+        return returns.closed()
+                .filter(any -> recovered != Recovered.ALLOWED || !returns.mayGainEarly())
+                .map(what -> to + " waits " + what)
+                .or(() -> Guard.when(!rested, () -> to + " takes users only " + returns.onceWorkedLately()));
     }
 
     /** Whether an edge has errors, but fewer than this, and may take users of a full one. With one answer, all would get them. */
@@ -90,10 +115,13 @@ record Overflow(Situation situation, RegionId region, Planner.Refused refused) {
                 && SignalGate.errorRatio(to) < SignalGate.errorRatio(full) + TargetComparison.GAIN_MIN;
     }
 
-    /** Whether a CDN is down in another region, and may fail as often here. With intermittent errors, the verdicts differ by chance. */
-    private boolean sharesFaultOfOtherRegion(Target to) {
+    /** Holds a CDN that is down in another region, and may fail as often here. With intermittent errors, the verdicts differ by chance. */
+    private static Optional<String> faultOfOtherRegion(Target to) {
         return to.inAllRegions()
-                .anyMatch(there -> there.unhealthy() && TargetComparison.mayShareFault(there.verdict(), to.verdict()));
+                .filter(there -> there.unhealthy() && TargetComparison.mayShareFault(there.verdict(), to.verdict()))
+                .findFirst()
+                .map(there -> to + " is unhealthy in " + there.region() + ", and may fail as often here ("
+                        + to.healthInNumbers() + ")");
     }
 
     /** The failure ratio that users of a full target may get, so that it has room. Only drains ask for RESTED. */
@@ -108,13 +136,15 @@ record Overflow(Situation situation, RegionId region, Planner.Refused refused) {
         };
     }
 
-    /** Whether users of failing targets and sorry pages could go there directly. They must not reach it through a full target without proof. */
-    private boolean betterThanFailing(Target to) {
+    /** Holds a target that users of failing targets and sorry pages could not go to. They must not reach it through a full one. */
+    private Optional<String> noBetterThanFailing(Target to) {
         return situation
                 .targets(region)
                 .filter(from -> (from.unhealthy() || from.sorryPage()) && from.heldBp() > 0)
-                .allMatch(from -> from.sorryPage()
-                        ? Failovers.mostlyWorks(to)
-                        : TargetComparison.clearlyBetter(from.verdict(), to.verdict()));
+                .filter(from -> from.sorryPage()
+                        ? !Failovers.mostlyWorks(to)
+                        : !TargetComparison.clearlyBetter(from.verdict(), to.verdict()))
+                .findFirst()
+                .map(from -> to + " is not clearly better than " + from + " (" + to.healthInNumbers() + ")");
     }
 }

@@ -4,8 +4,10 @@ import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.plan.Overflow.Recovered;
 import dev.trimtab.core.plan.Planner.Refused;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * How many users leave targets that are above their limits. {@link Overflow} says where they may go, {@link Rebalancing} when.
@@ -91,7 +93,7 @@ record Overloads(Situation situation, CapacityLimits limits) {
             for (RegionId region : limit.regions()) {
                 Target from = situation.target(region, limit.cdn());
                 Predicate<Target> worse = other -> (limit.allows(plan) && onlyForOverload(other))
-                        || errorsOutweighOverload(limits.excess(limit, plan), from, other);
+                        || !fewerErrors(from, limits.excess(limit, plan)).allows(other);
                 // A CDN that returns after a fault keeps to its steps while the others of its group have room.
                 Ranking to =
                         Overflow.insteadOf(from, full, recovered).lastInGroup((one, group) -> one.returnsAfterFault());
@@ -114,9 +116,33 @@ record Overloads(Situation situation, CapacityLimits limits) {
     }
 
     /** Where a provider holds one answer, all users move. The destination's errors may then affect more of them than the overload. */
-    private boolean errorsOutweighOverload(double excess, Target from, Target to) {
-        return situation.oneAnswer()
-                && SignalGate.errors(to).isPresent()
-                && SignalGate.errorRatio(to) > excess + SignalGate.errorRatio(from);
+    private Guard fewerErrors(Target from, double excess) {
+        return to -> SignalGate.errors(to)
+                .filter(any ->
+                        situation.oneAnswer() && SignalGate.errorRatio(to) > excess + SignalGate.errorRatio(from))
+                .map(errors -> errors + ", and all users would go there");
+    }
+
+    /** Why a plan keeps the users of an overloaded target there: the guard that holds each other target, or the limits that these reach. */
+    Optional<String> whyKept(Target from, CapacityLimits.Limit limit, Refused refused, Plan plan, Recovered recovered) {
+        List<CapacityLimits.Limit> exceeded = limits.exceeded(plan);
+        Guard fullToo = to -> exceeded.stream()
+                .filter(other -> other.appliesTo(to))
+                .findFirst()
+                .map(other -> to + " is full, too (" + other + ")");
+        Guard guard = Overflow.guard(from, refused, recovered)
+                .and(fewerErrors(from, limits.excess(limit, plan)))
+                .and(fullToo);
+        // The reasons of the region name failing targets, drains, vetoes and gates already.
+        Guard excluded = new Destinations(situation, from.region(), refused)::excluded;
+        Optional<String> holds = guard.reasonsAgainst(from.others().filter(to -> to.usable() && excluded.allows(to)));
+        Allocation allocation = new Allocation(situation, limits.and(refused.shortening()), plan);
+        Optional<String> room = allocation.move(overflow(refused.withFull(exceeded), plan, recovered, 0)).stream()
+                .filter(left -> left.source().equals(from) && left.mayMove())
+                .findFirst()
+                .map(left -> "no other target has capacity for it (" + allocation.fullIn(from.region()) + ")");
+        return Stream.concat(room.stream(), holds.stream())
+                .reduce((one, other) -> one + "; " + other)
+                .map(why -> from + " keeps " + from.shareInWords(from.shareIn(plan)) + ": " + why);
     }
 }

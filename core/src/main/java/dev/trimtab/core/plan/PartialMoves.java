@@ -184,8 +184,10 @@ record PartialMoves(Situation situation, RegionId region, Planner.Refused refuse
         return returns.doubt()
                 .map(why -> to + " must wait because " + why)
                 .or(this::othersComeFirst)
-                .or(() -> Guard.when(!back, () -> to + " waits for its own return"))
-                .or(() -> Guard.when(!returns.clean(), () -> to + " is slow or has errors"))
+                .or(() -> Guard.when(
+                        !back, () -> to + " waits " + returns.closed().orElse("for its own return")))
+                .or(() -> Guard.when(
+                        !returns.clean(), () -> to + " is slow or has errors (" + to.healthInNumbers() + ")"))
                 .or(() -> situation
                         .pending(returns.probedEnoughAt())
                         .map(end -> to + " needs more probes" + PlanReasons.until(end)));
@@ -293,7 +295,39 @@ record PartialMoves(Situation situation, RegionId region, Planner.Refused refuse
 
     /** Whether a partial move helps. Requires a quorum for DEGRADED: the newest probes alone may come from one network. */
     private boolean gains(Target from) {
-        return from.is(Verdict.State.DEGRADED) && anyAlternative(from, TargetComparison::gains);
+        return from.is(Verdict.State.DEGRADED) && candidates(from).anyMatch(certainlyBetterThan(from)::allows);
+    }
+
+    private static Guard certainlyBetterThan(Target from) {
+        Guard rested = to -> Guard.when(
+                !to.returns().mayRelieve(from),
+                () -> to + " takes users only if it fails less, and "
+                        + to.returns().onceWorkedLately());
+        return rested.and(to -> Guard.when(
+                !TargetComparison.gains(from.verdict(), to.verdict()),
+                () -> TargetComparison.whyNoGain(from.verdict(), to.verdict())));
+    }
+
+    /** Why a target that fails partly keeps all of its users; empty if some should leave, because their departure has the reason then. */
+    Optional<String> whyNoneLeave(Target from) {
+        if (situation.pinned(region) || from.drained() || relief(from).isPresent()) {
+            return Optional.empty();
+        }
+        if (!gains(from)) {
+            return certainlyBetterThan(from)
+                    .reasonsAgainst(candidates(from))
+                    .or(() -> Optional.of("no other CDN, and no origin with a weight, is known to work"));
+        }
+        if (reducedBp(from) < from.heldBp()) {
+            return Optional.of("the better targets may take no users");
+        }
+        if (from.weight() == 0) {
+            return Optional.of("its users leave with a return");
+        }
+        return Optional.of(
+                anyAlternative(from, TargetComparison::large)
+                        ? "its last users leave only if it is unhealthy"
+                        : "more users leave only if it fails 20 points more than another target");
     }
 
     /**
@@ -306,15 +340,23 @@ record PartialMoves(Situation situation, RegionId region, Planner.Refused refuse
                 && from.inAllRegions().anyMatch(this::gains);
     }
 
-    private boolean anyAlternative(Target from, BiPredicate<Verdict, Verdict> better) {
-        return situation
-                .targets(from.region())
-                .anyMatch(to -> alternative(from, to) && better.test(from.verdict(), to.verdict()));
+    private static boolean anyAlternative(Target from, BiPredicate<Verdict, Verdict> better) {
+        return from.others().anyMatch(to -> alternative(from, to) && better.test(from.verdict(), to.verdict()));
     }
 
-    /** Whether a target may take part of another one's share. An origin takes only users with errors, and needs a weight for those of an edge. */
+    /** Whether a target may take part of another one's share. */
     private static boolean alternative(Target from, Target to) {
-        boolean suitable = to.edge() || (from.failsPartly() && !to.sorryPage() && (to.weight() > 0 || !from.edge()));
-        return !to.equals(from) && suitable && to.usable() && to.returns().mayRelieve(from);
+        return suitable(from, to) && to.returns().mayRelieve(from);
+    }
+
+    /** An origin takes only users with errors, and needs a weight for those of an edge. */
+    private static boolean suitable(Target from, Target to) {
+        return !to.equals(from)
+                && to.usable()
+                && (to.edge() || (from.failsPartly() && !to.sorryPage() && (to.weight() > 0 || !from.edge())));
+    }
+
+    private static Stream<Target> candidates(Target from) {
+        return from.others().filter(to -> suitable(from, to));
     }
 }

@@ -74,18 +74,17 @@ public final class PlanReasons {
         return fits ? CONFIGURED : CONFIGURED + ", as far as capacities allow";
     }
 
-    /** By region, the targets that keep their users although some of their requests fail. For regions without another reason. */
+    /** By region, why targets keep their users although some of their requests fail. */
     private static SortedMap<RegionId, List<String>> toleratedErrors(Situation situation) {
         TreeMap<RegionId, List<String>> reasons = new TreeMap<>();
         situation
                 .probedInAllRegions()
                 .filter(target -> target.heldBp() > 0 && target.failsPartly())
-                .forEach(target -> reasons.computeIfAbsent(target.region(), added -> new ArrayList<>())
-                        .add(target + " is degraded and keeps " + target.shareInWords(target.heldBp())
-                                + ": no other CDN that may take users now is much better"
-                                + (situation.oneAnswer()
-                                        ? " (a provider holds one answer, so it must fail 20 points less)"
-                                        : "")));
+                .forEach(target -> new PartialMoves(situation, target.region(), Planner.Refused.NOTHING)
+                        .whyNoneLeave(target)
+                        .ifPresent(why -> reasons.computeIfAbsent(target.region(), added -> new ArrayList<>())
+                                .add(target + " is degraded and keeps " + target.shareInWords(target.heldBp()) + ": "
+                                        + why)));
         return reasons;
     }
 
@@ -191,7 +190,8 @@ public final class PlanReasons {
             return "users stay on a failing target: " + summary(situation, reasons);
         }
         reasons.values().removeIf(reason -> reason.startsWith(CONFIGURED));
-        joined(toleratedErrors(situation)).forEach((region, text) -> reasons.putIfAbsent(region, text));
+        joined(toleratedErrors(situation))
+                .forEach((region, text) -> reasons.merge(region, text, (first, more) -> first + "; " + more));
         return reasons.isEmpty() ? AS_PLANNED : summary(situation, reasons);
     }
 

@@ -98,6 +98,7 @@ record Rebalancing(Situation situation, CapacityLimits limits, Goals goals, BiCo
         noteCaps(caps, plan);
         noteFullTargets(exceeded, plan, asks);
         if (!worthAWrite.test(plan)) {
+            noteOverloadsKept(exceeded, refused);
             return warming(refused, plan);
         }
         Optional<Instant> nextPart =
@@ -121,11 +122,7 @@ record Rebalancing(Situation situation, CapacityLimits limits, Goals goals, BiCo
         for (CapacityLimits.Limit limit : exceeded) {
             for (RegionId region : limit.regions()) {
                 Target full = situation.target(region, limit.cdn());
-                boolean overloaded = limit.direct(same) > limit.limitBp() + CapacityLimits.ROUNDING_BP
-                        && full.heldBp() > 0
-                        && !full.leaving()
-                        && !situation.pinned(region);
-                if (overloaded || full.shareIn(plan) < full.heldBp()) {
+                if (overloaded(full, limit) || full.shareIn(plan) < full.heldBp()) {
                     notes.accept(
                             region,
                             limit.cdn()
@@ -134,6 +131,29 @@ record Rebalancing(Situation situation, CapacityLimits limits, Goals goals, BiCo
                                             : " has more users than it can serve: ")
                                     + limit
                                     + (asks ? Goals.ASKS_FIRST : ""));
+                }
+            }
+        }
+    }
+
+    /** Whether its own users exceed a limit, and neither a failover, a drain nor a pin decides about them. */
+    private boolean overloaded(Target full, CapacityLimits.Limit limit) {
+        return limit.direct(situation.published()) > limit.limitBp() + CapacityLimits.ROUNDING_BP
+                && full.heldBp() > 0
+                && !full.leaving()
+                && !situation.pinned(full.region());
+    }
+
+    private void noteOverloadsKept(List<CapacityLimits.Limit> exceeded, Refused refused) {
+        Recovered recovered =
+                situation.failback().mode() == FailbackSpec.Mode.MANUAL ? Recovered.IF_APPROVED : Recovered.ALLOWED;
+        for (CapacityLimits.Limit limit : exceeded) {
+            for (RegionId region : limit.regions()) {
+                Target full = situation.target(region, limit.cdn());
+                if (overloaded(full, limit)) {
+                    overloads()
+                            .whyKept(full, limit, refused, situation.published(), recovered)
+                            .ifPresent(why -> notes.accept(region, why));
                 }
             }
         }

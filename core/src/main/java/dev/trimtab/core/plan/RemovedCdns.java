@@ -55,7 +55,7 @@ public record RemovedCdns(Situation situation, CapacityLimits limits, BiConsumer
             return current;
         }
         // First within the custom rules. Users who do not fit there cannot stay, so the rules do not stop them.
-        Allocation withinRules = new Allocation(situation, limits.andAllRules(), current);
+        Allocation withinRules = new Allocation(situation, limits.andRulesOnShares(), current);
         withinRules.moveWithRoom(
                 usersIn(current, refused).stream()
                         .map(users -> users.onlyTo(to -> !to.sorryPage() && !to.mayStillFail()))

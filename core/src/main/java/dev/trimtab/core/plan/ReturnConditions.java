@@ -2,6 +2,7 @@ package dev.trimtab.core.plan;
 
 import static dev.trimtab.core.plan.PlanReasons.until;
 
+import dev.trimtab.core.health.Evidence;
 import dev.trimtab.core.health.HealthState;
 import dev.trimtab.core.health.Verdict;
 import dev.trimtab.core.health.Vote;
@@ -237,7 +238,17 @@ final class ReturnConditions {
 
     /** Whether the window for returns is open, and no freeze holds them. */
     boolean open() {
-        return windowOpen() && !situation.frozen(Intervention.Freeze.Scope.RETURNS);
+        return closed().isEmpty();
+    }
+
+    /** What returns wait for otherwise. */
+    Optional<String> closed() {
+        return waitForWindow()
+                .or(() -> situation
+                        .interventions()
+                        .freezeOf(situation.name().name(), Intervention.Freeze.Scope.RETURNS)
+                        .map(freeze -> "for the end of freeze " + freeze.id() + ","
+                                + until(freeze.claim().until())));
     }
 
     /**
@@ -402,10 +413,25 @@ final class ReturnConditions {
         return target.usable() && works.isBefore(rested) ? works : rested;
     }
 
-    /** Whether users left it within the last five minutes. */
-    boolean justLeft() {
-        return target.state() instanceof TargetState.Out out
-                && !situation.reached(out.since().plus(JUST_LEFT));
+    /** Holds users of a failing or full target until {@link #takesFailoverFrom}. */
+    Optional<String> justFailed() {
+        return situation
+                .pending(takesFailoverFrom())
+                .map(end -> target + " has just failed, and takes no users" + until(end));
+    }
+
+    /**
+     * Like {@link #worksAgain}, but a gap in the reports does not count as a fault. A restart forgets failures that agents saw, so the
+     * probes must reach back beyond the window.
+     */
+    boolean noRecentFault() {
+        Evidence evidence = target.verdict().evidence();
+        return worksAgain()
+                || (target.healthy()
+                        && evidence.window().failed() == 0
+                        && evidence.halfHour().probes() > evidence.window().probes()
+                        && target.state() instanceof TargetState.Out out
+                        && situation.reached(out.since().plus(JUST_LEFT)));
     }
 
     /** Whether it has not failed for five minutes if users left it after a fault. */
@@ -421,6 +447,15 @@ final class ReturnConditions {
                 .isPresent();
         boolean longUsable = situation.reached(target.verdict().sameUseSince().plus(WORSE_AFTER));
         return longClean || (longUsable && ((clean.isEmpty() && target.slowWithoutErrors()) || fewErrorsAfterOutage()));
+    }
+
+    /** When {@link #workedLately} will be true, for reasons. */
+    String onceWorkedLately() {
+        Optional<Instant> clean =
+                target.state() instanceof TargetState.Away left ? left.cleanSince() : Optional.empty();
+        return "once it has worked for " + WORSE_AFTER.toMinutes() + " min"
+                + clean.map(since -> ", so it waits" + until(since.plus(WORSE_AFTER)))
+                        .orElse("");
     }
 
     private boolean fewErrorsAfterOutage() {
@@ -483,9 +518,10 @@ final class ReturnConditions {
                     + ", and its users do not return: " + target.endOfContract());
         }
         if (over(left)) {
-            return Optional.of(target
-                    + (target.remembered().afterFault() ? " has completed its hold-down" : " gets its users in steps")
-                    + waiting(waitsFor()));
+            String due = left.returnsAt().flatMap(situation::pending).isPresent()
+                    ? " may return early, because the other targets fail more"
+                    : target.remembered().afterFault() ? " has completed its hold-down" : " gets its users in steps";
+            return Optional.of(target + due + waiting(waitsFor()));
         }
         return Optional.of(away + holdDown(left) + waiting(waitForWindow()));
     }

@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -454,6 +455,15 @@ record Target(Situation situation, RegionId region, CdnId cdn) {
     /** Gives no number where a provider holds one answer: the published share may be another one, see {@link PinSplit}. */
     String shareInWords(int bp) {
         return situation.oneAnswer() ? "its share" : Shares.percent(bp);
+    }
+
+    /** Its recent probes, and its latency if that is too high. For reasons. */
+    String healthInNumbers() {
+        Evidence evidence = verdict().evidence();
+        String probes = evidence.window() + " recent probes failed";
+        return evidence.latencyFactor() > TargetComparison.LATENCY_LIMIT
+                ? String.format(Locale.ROOT, "%s, %.1f times its usual latency", probes, evidence.latencyFactor())
+                : probes;
     }
 
     /** Why a target that is {@link #ending} loses its users. */

@@ -337,6 +337,16 @@ public final class TargetComparison {
                 && left.trimmed().exceeds(left.cleanLimit(), 0.001);
     }
 
+    /** The numbers with which {@link #gains} was false for a target with errors. */
+    static String whyNoGain(Verdict from, Verdict to) {
+        Evidence left = from.evidence();
+        return justEnded(left)
+                ? "its last " + left.passedInARow() + " probes passed, so the fault may be over"
+                : to.target().cdn() + " is not proven to fail half as often and 4 points less ("
+                        + to.evidence().fresh() + " newest probes failed there, " + left.fresh() + " at "
+                        + from.target().cdn() + ")";
+    }
+
     /** Whether too many probes in a row have passed for the fault that the longer periods still show. */
     private static boolean justEnded(Evidence evidence) {
         return chanceOfPassedRun(evidence) < JUST_ENDED;

@@ -7,6 +7,8 @@ import dev.trimtab.decisions.rules.Judge;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The reason of a decision says what really happens. */
 @Tag("slow")
@@ -304,7 +306,7 @@ class ExpectedReasonsTest {
                 """))
                 .last()
                 .asString()
-                .contains("b has just failed too, and takes no users until 2026-11-24T10:03:20Z");
+                .contains("b has just failed, and takes no users until 2026-11-24T10:03:20Z");
     }
 
     @Test
@@ -339,6 +341,90 @@ class ExpectedReasonsTest {
                 .singleElement()
                 .asString()
                 .contains("b 50 %, c 50 % (a is no longer a target)");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            failback=auto                               | 3m demand 100%               | b takes users only once it has worked for 5 min, so it waits until 2026-11-24T10:08:50Z
+            failback=auto                               | 3m freeze f returns until 1h | b waits for the end of freeze f, until 2026-11-24T11:00:00Z
+            failback=window windowFrom=400 windowTo=700 | 3m demand 100%               | b waits for the failback window, which opens at 2026-11-24T16:40:00Z
+            """)
+    void an_overload_names_the_guard_that_holds_the_recovered_cdn(String settings, String event, String hold) {
+        assertThat(reasons("""
+                settings default %s
+                edge a weight=50
+                edge b weight=50
+                1m fail b 100%% *
+                3m fail b 0%% *
+                %s
+                4m capacity a 60%%
+                end 5m
+                """.formatted(settings, event)).getLast()).contains("a keeps 100 %: " + hold);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            edge b weight=50 capacity=60% | 1m demand 100% | b is full, too (capacity of b (60.0 %))
+            edge b weight=50              | 1m fail b 15% * | b is not healthy (18 of 93 recent probes failed)
+            """)
+    void an_overload_says_why_the_other_cdn_in_use_takes_nobody(String other, String event, String hold) {
+        assertThat(reasons("""
+                edge a weight=50 capacity=50%%
+                %s
+                %s
+                6m demand 160%%
+                end 6m5s
+                """.formatted(other, event)).getLast()).contains("a keeps 50 %: " + hold);
+    }
+
+    @Test
+    void an_overload_names_the_limit_that_its_relief_has_reached() {
+        assertThat(reasons("""
+                edge a weight=100
+                edge b capacity=10%
+                1m capacity a 60%
+                end 5m
+                """).getLast())
+                .contains("a keeps 90 %: no other target has capacity for it (capacity of b (10.0 %))");
+    }
+
+    @Test
+    void a_partial_fault_says_at_each_stage_why_users_stay() {
+        assertThat(reasons("""
+                edge a weight=50
+                edge b weight=50
+                1m fail a 12% *
+                end 15m
+                """).toString())
+                .containsPattern(
+                        "keeps 50 %: b is not proven to fail half as often and 4 points less \\(0 of \\d+ newest")
+                .containsPattern("keeps 40 %: its last \\d+ probes passed")
+                .contains("keeps 25 %: more users leave only if it fails 20 points more");
+    }
+
+    @Test
+    void a_partial_fault_says_until_when_it_waits_for_a_recovered_cdn() {
+        assertThat(reasons("""
+                edge a weight=50
+                edge b weight=50
+                1m fail b 100% *
+                2m fail a 15% *
+                6m fail b 0% *
+                end 12m
+                """).toString())
+                .contains("once it has worked for 5 min, so it waits until 2026-11-24T10:11:50Z")
+                .contains("b may return early, because the other targets fail more");
+    }
+
+    @Test
+    void a_sorry_page_says_how_many_probes_must_fail() {
+        assertThat(reasons("""
+                edge a weight=50
+                static s
+                1m fail a 70% *
+                end 3m
+                """).toString())
+                .containsPattern("waits until 90 % of the probes fail \\(\\d+ of \\d+ at a\\)");
     }
 
     private static List<String> reasons(String text) {
