@@ -39,6 +39,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -288,7 +289,8 @@ final class Blockers {
                         new Remedy.Pin(
                                 name.spec().name(),
                                 source,
-                                Optional.empty(),
+                                onlyHereUnless(there ->
+                                        name.targetStates().of(there, source).state() instanceof TargetState.Out),
                                 Sentence.IF_IT_WORKS.with("cdn", source))))
                 .orElse(found);
     }
@@ -605,10 +607,15 @@ final class Blockers {
 
     /** A pin for all regions would also send users to where the edge fails. */
     private Optional<RegionId> onlyHereUnlessUsable(CdnId edge) {
-        boolean everywhere = name.verdicts().values().stream()
-                .map(inRegion -> inRegion.get(edge))
-                .allMatch(verdict -> verdict != null && verdict.state().usable());
-        return everywhere ? Optional.empty() : Optional.of(region);
+        return onlyHereUnless(there -> Optional.ofNullable(name.verdicts().get(there))
+                .map(verdicts -> verdicts.get(edge))
+                .filter(verdict -> verdict.state().usable())
+                .isPresent());
+    }
+
+    /** The region for a pin; empty if the pin suits all regions. */
+    private Optional<RegionId> onlyHereUnless(Predicate<RegionId> suits) {
+        return name.verdicts().keySet().stream().allMatch(suits) ? Optional.empty() : Optional.of(region);
     }
 
     /** The limit of an origin, if only that keeps the users from an edge. A pin to that edge would be refused. */

@@ -198,4 +198,20 @@ class AlarmsTest {
                 end 2m
                 """)).contains("b=100 --region de").doesNotContain("b=100 --ttl");
     }
+
+    @Test
+    void an_alarm_advises_a_pin_back_only_for_regions_whose_users_have_left() {
+        assertThat(alarms("""
+                region default 40%
+                region de 30%
+                region us 30%
+                edge a weight=50
+                edge b weight=50
+                1m fail a 100% de,us
+                3m fail b 100% de,us
+                end 4m
+                """))
+                .contains("b failed after taking the users of a", "a=100 --region de")
+                .doesNotContain("a=100 --ttl");
+    }
 }
