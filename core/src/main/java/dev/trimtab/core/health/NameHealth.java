@@ -128,12 +128,14 @@ public final class NameHealth {
     }
 
     /**
-     * Agents of other regions can complete a quorum or show an outage. They cannot overrule the region's own agents, because
-     * most users may be near those.
+     * Agents of other regions can complete a quorum, or show that a target is down in half of all networks, even if some requests pass
+     * there. Otherwise they cannot overrule the region's own agents, because most users may be near those.
      */
     private static TargetEvaluation ownOrAll(TargetEvaluation own, TargetEvaluation withOthers) {
         boolean outage = withOthers.state() == Verdict.State.UNHEALTHY && own.state() != Verdict.State.UNHEALTHY;
-        return outage || !own.known() ? withOthers : own;
+        boolean downElsewhere =
+                withOthers.quorumResult().state() == Verdict.State.UNHEALTHY && !own.downOrPartlyFailing();
+        return outage || downElsewhere || !own.known() ? withOthers : own;
     }
 
     private static List<CheckView> checksOf(CdnId cdn, List<CheckView> all) {

@@ -223,8 +223,8 @@ final class TargetEvaluation {
         }
         for (Map.Entry<ProbeId, BitSet> entry : failing.entrySet()) {
             int networks = entry.getValue().cardinality();
-            boolean shared = networks >= quorum.networks() && networks * 2 >= quorumResult.reporting();
-            if (shared && networks == quorumResult.reporting()) {
+            boolean shared = suffice(networks);
+            if (shared && (networks == quorumResult.reporting() || suffice(alwaysFailing(entry.getKey())))) {
                 return true;
             }
             // Exactly half of the networks must keep failing: chance does not hit the same half for eight probes.
@@ -236,6 +236,23 @@ final class TargetEvaluation {
             }
         }
         return false;
+    }
+
+    private boolean suffice(int networks) {
+        return networks >= quorum.networks() && networks * 2 >= quorumResult.reporting();
+    }
+
+    /** In how many networks all newest probes failed. Over all networks, a lasting outage of some would look like a known brownout. */
+    private int alwaysFailing(ProbeId probe) {
+        BitSet networks = new BitSet();
+        for (CheckView one : counted) {
+            if (one.check().probe().equals(probe)
+                    && one.checkState().state() == HealthState.UNHEALTHY
+                    && one.checkState().newest(NEWEST_MAX).failed() == NEWEST_MAX) {
+                networks.set(one.network());
+            }
+        }
+        return networks.cardinality();
     }
 
     /** Whether more of the newest probes failed, over all networks, than a brownout explains. */
