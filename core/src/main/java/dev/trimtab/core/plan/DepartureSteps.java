@@ -88,14 +88,22 @@ record DepartureSteps(
         boolean automatic = situation.name().automation() == Automation.AUTO
                 && !situation.frozen(Intervention.Freeze.Scope.EVERYTHING);
         Overflow.Recovered recovered = why == Why.FAILOVER ? Overflow.Recovered.ANY : Overflow.Recovered.RESTED;
-        Function<Target, Ranking> others =
-                full -> refused.refuses(full) ? Ranking.NONE : Overflow.insteadOf(full, refused, recovered);
+        Function<Target, Ranking> others = full -> refused.refuses(full)
+                ? Ranking.NONE
+                : Overflow.insteadOf(full, refused, recovered).only(to -> openToAll(to, leaving));
         return switch (why) {
             case FAILOVER -> allocation.failOver(allocation.warmestFirst(leaving), others);
             case OPERATOR ->
                 automatic ? allocation.moveWithRoom(leaving, others) : allocation.moveAlone(leaving, others);
             default -> allocation.move(leaving);
         };
+    }
+
+    /** Whether all who leave in its region may go there. Otherwise they would pass their guard by way of a full target. */
+    private static boolean openToAll(Target to, List<Users> leaving) {
+        return leaving.stream()
+                .filter(users -> users.region().equals(to.region()))
+                .allMatch(users -> users.to().cdns().contains(to.cdn()));
     }
 
     private boolean warmsUpInLongOutage(List<Users> waiting) {

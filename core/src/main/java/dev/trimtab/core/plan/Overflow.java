@@ -49,9 +49,7 @@ record Overflow(Situation situation, RegionId region, Planner.Refused refused) {
                                         "an outage that has just begun elsewhere may reach this region, so users wait for one round of probes"))
                 .and(Overflow::faultOfOtherRegion)
                 .and(to -> recovered == Recovered.RESTED ? drains.badDetour(full, to) : Optional.empty())
-                .and(to -> recovered == Recovered.ANY
-                        ? overflow.noBetterThanFailing(to)
-                        : overflow.tooEarly(to, recovered))
+                .and(to -> overflow.tooEarly(to, recovered))
                 .and(to -> to.returns().justFailed());
     }
 
@@ -75,7 +73,7 @@ record Overflow(Situation situation, RegionId region, Planner.Refused refused) {
 
     /** Holds a CDN that users have left. */
     private Optional<String> tooEarly(Target to, Recovered recovered) {
-        if (to.in()) {
+        if (to.in() || recovered == Recovered.ANY) {
             return Optional.empty();
         }
         ReturnConditions returns = to.returns();
@@ -134,17 +132,5 @@ record Overflow(Situation situation, RegionId region, Planner.Refused refused) {
                         ? FAILURES_MAX_IN_LONG_OUTAGE
                         : TargetComparison.FEW;
         };
-    }
-
-    /** Holds a target that users of failing targets and sorry pages could not go to. They must not reach it through a full one. */
-    private Optional<String> noBetterThanFailing(Target to) {
-        return situation
-                .targets(region)
-                .filter(from -> (from.unhealthy() || from.sorryPage()) && from.heldBp() > 0)
-                .filter(from -> from.sorryPage()
-                        ? !Failovers.mostlyWorks(to)
-                        : !TargetComparison.clearlyBetter(from.verdict(), to.verdict()))
-                .findFirst()
-                .map(from -> to + " is not clearly better than " + from + " (" + to.healthInNumbers() + ")");
     }
 }

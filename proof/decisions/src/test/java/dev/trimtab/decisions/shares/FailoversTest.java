@@ -428,4 +428,47 @@ class FailoversTest {
                 end 4m
                 """)).isEqualTo(Map.of("b", 2_000, "c", 7_500, "s", 500));
     }
+
+    @ParameterizedTest
+    @ValueSource(ints = {100, 80})
+    void users_do_not_return_to_a_cdn_that_stays_down_in_half_of_the_networks(int errors) {
+        assertThat(lastShares("""
+                region default 50%%
+                region de 50%%
+                edge a weight=50
+                edge b weight=50
+                provider p rfc2136
+                1m fail a %d%% de
+                end 26m
+                """.formatted(errors))).containsOnlyKeys("b");
+    }
+
+    @Test
+    void a_cdn_that_stays_down_in_half_of_the_networks_stays_unhealthy() {
+        assertThat(run("""
+                region default 50%
+                region de 50%
+                edge a weight=50
+                edge b weight=50
+                provider p rfc2136
+                1m fail a 100% de
+                end 8m
+                """).why().getLast().text()).contains("a is unhealthy (status): 3 of 6 networks");
+    }
+
+    @Test
+    void users_do_not_reach_an_origin_that_must_wait_by_way_of_a_full_cdn() {
+        assertThat(allShares("""
+                settings default scheduled=true
+                edge a weight=100
+                edge b capacity=60%
+                edge c capacity=40%
+                origin o
+                1m fail a 30% *
+                seed 3
+                end 4m
+                """))
+                .noneMatch(shares -> shares.containsKey("o"))
+                .endsWith(Map.of("b", 6_000, "c", 4_000));
+    }
 }
