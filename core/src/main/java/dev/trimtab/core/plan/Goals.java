@@ -241,10 +241,25 @@ final class Goals {
                 ? Cap.at(
                         situation.oneAnswer() ? 0 : to.configuredBp(),
                         "it has more errors than the target that they would leave")
-                : new Cap(trustedBp(to), pause());
+                : slowerThanStandby(to)
+                        .map(why -> Cap.at(to.configuredBp(), why))
+                        .orElseGet(() -> new Cap(trustedBp(to), pause()));
         return SignalGate.errors(to)
                 .map(why -> most.orLess(Cap.at(to.heldBp() + strandedBp(to), why)))
                 .orElse(most);
+    }
+
+    /** Why users who have left a slow CDN for a standby stay there: this target could not have taken them directly. */
+    private static Optional<String> slowerThanStandby(Target to) {
+        return to.others()
+                .filter(slow -> slow.reducedForLatency()
+                        && !to.situation().originStandsIn(to.region())
+                        && !TargetComparison.gains(slow.verdict(), to.verdict())
+                        && to.others()
+                                .anyMatch(standby -> standby.standsIn()
+                                        && TargetComparison.gains(slow.verdict(), standby.verdict())))
+                .findFirst()
+                .map(slow -> "it is not twice as fast as " + slow + ", whose users are on a faster standby");
     }
 
     /** Whether users have left a target with a weight in this one's region. */

@@ -635,4 +635,18 @@ class SlowCdnsTest {
                 end 22m
                 """)).isEqualTo(Map.of("a", 4_000, "b", 6_000));
     }
+
+    @Test
+    void users_do_not_reach_a_cdn_that_is_hardly_faster_by_way_of_a_standby() {
+        assertThat(allShares("""
+                settings default scheduled=true
+                edge a weight=50
+                edge b weight=50
+                edge c
+                607s slow a 400% *
+                end 17m
+                """))
+                .allMatch(shares -> shares.get("b") == 5_000)
+                .endsWith(Map.of("a", 2_500, "b", 5_000, "c", 2_500));
+    }
 }
