@@ -114,8 +114,10 @@ record PartialMoves(Situation situation, RegionId region, Planner.Refused refuse
                 && (TargetComparison.gains(from.verdict(), to.verdict())
                         || TargetComparison.likelyGain(from.verdict(), to.verdict()));
         Guard guard = to -> doubt(from, to).or(() -> latencyWaits(from));
-        return reduce(from, reducedBp(from), better, guard, UnaryOperator.identity())
-                .or(() -> toOtherStandby(from, better.and(guard::allows)));
+        int keepsBp = reducedBp(from);
+        return toOtherStandby(from, better.and(guard::allows))
+                .filter(any -> keepsBp > 0)
+                .or(() -> reduce(from, keepsBp, better, guard, UnaryOperator.identity()));
     }
 
     private Optional<Departure> toLaterContract(Target from) {
@@ -162,7 +164,7 @@ record PartialMoves(Situation situation, RegionId region, Planner.Refused refuse
                         .map(why -> from + " gives up no users: " + why));
     }
 
-    /** {@link #reducedBp} leaves the users of a standby to a return. That takes many steps, so they move to a healthy standby meanwhile. */
+    /** A returning CDN takes the users of a standby only in steps, so they all move to a healthy standby if there is one. */
     private Optional<Departure> toOtherStandby(Target from, Predicate<Target> takes) {
         return from.standby() && from.failsPartly() && !situation.oneAnswer()
                 ? reduce(
@@ -227,12 +229,14 @@ record PartialMoves(Situation situation, RegionId region, Planner.Refused refuse
     /**
      * The largest share of a partly failing target: at least half of its configured share, or a small one when many
      * requests fail. Each step may move twice the share moved so far: the other CDN has carried that, and is still
-     * better. Without a share to divide, all users leave when many requests fail or no return will move them, and none before.
+     * better. Without a share to divide, all users leave when many requests fail or no return will move them. Beside a
+     * return, those of a standby with errors leave in the same steps, and the others wait.
      */
     private int reducedBp(Target from) {
         boolean large = anyAlternative(from, TargetComparison::large);
         int held = from.heldBp();
-        if (!inSteps(from)) {
+        boolean besideReturn = from.standby() && from.failsPartly() && !large && !failsWithoutReturn(from);
+        if (situation.oneAnswer() || (from.weight() == 0 && !besideReturn)) {
             return large ? 0 : failsWithoutReturn(from) ? afterStepBp(from) : held;
         }
         int configured = from.configuredBp();
@@ -271,10 +275,6 @@ record PartialMoves(Situation situation, RegionId region, Planner.Refused refuse
     private int afterStepBp(Target from) {
         int step = Math.max(situation.failback().stepMaxBp(), STEP_TIMES * (Shares.WHOLE - from.heldBp()));
         return from.edge() || situation.oneAnswer() ? 0 : Math.max(0, from.heldBp() - step);
-    }
-
-    private boolean inSteps(Target from) {
-        return !situation.oneAnswer() && from.weight() > 0;
     }
 
     /**

@@ -209,7 +209,9 @@ public final class TargetMemory {
         StateWithRelapses counted = remembered.afterFault()
                 ? remembered.with(remembered.relapses().afterAbsence(away, now).back(now))
                 : remembered;
-        boolean begun = steps || target.returning() || (target.returns().over(left) && !wouldBypassFailback(target));
+        // Errors elsewhere end a hold-down early, but the accepted moves may take all users off those errors.
+        boolean over = target.returns().over(left) && (accepted.isEmpty() || target.rested());
+        boolean begun = steps || target.returning() || (over && !wouldBypassFailback(target));
         if (begun && !situation.pinned(target.region()) && target.usable() && complete(target)) {
             return counted.with(new TargetState.In());
         }

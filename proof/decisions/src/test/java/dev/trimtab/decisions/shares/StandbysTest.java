@@ -1,11 +1,14 @@
 package dev.trimtab.decisions.shares;
 
+import static dev.trimtab.decisions.shares.Runs.allShares;
 import static dev.trimtab.decisions.shares.Runs.lastShares;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Which standby gets users, and when they leave it. */
 @Tag("slow")
@@ -145,8 +148,8 @@ class StandbysTest {
                 1m fail a 100% *
                 3m fail a 0% *
                 20m fail b 15% *
-                end 62m
-                """)).containsOnlyKeys("a", "c");
+                end 31m
+                """)).isEqualTo(Map.of("a", 1_100, "b", 5_900, "c", 3_000));
     }
 
     @Test
@@ -213,5 +216,34 @@ class StandbysTest {
                 10m fail a 100% *
                 end 12m
                 """)).containsOnlyKeys("b");
+    }
+
+    @Test
+    void errors_of_a_standby_enlarge_the_steps_of_a_return() {
+        assertThat(allShares("""
+                edge a weight=100
+                edge b
+                1m fail a 100% *
+                3m fail a 0% *
+                22m fail b 15% *
+                end 44m
+                """).stream().map(shares -> shares.getOrDefault("a", 0)))
+                .containsExactly(10_000, 0, 100, 1_100, 2_100, 6_300, 10_000);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"manual", "window windowFrom=200 windowTo=260"})
+    void a_change_of_standbys_does_not_end_the_wait_for_a_return(String failback) {
+        assertThat(lastShares("""
+                settings default failback=%s
+                edge a weight=100
+                edge b
+                edge c
+                provider p rfc2136
+                1m fail a 100%% *
+                2m fail a 0%% *
+                8m fail b 12%% *
+                end 19m
+                """.formatted(failback))).containsOnlyKeys("c");
     }
 }
