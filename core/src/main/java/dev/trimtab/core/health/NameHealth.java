@@ -128,14 +128,13 @@ public final class NameHealth {
     }
 
     /**
-     * Agents of other regions can complete a quorum, or show that a target is down in half of all networks, even if some requests pass
-     * there. Otherwise they cannot overrule the region's own agents, because most users may be near those.
+     * Agents of other regions can complete a quorum, or show an outage in at least half of all networks. Otherwise they cannot overrule the
+     * region's own agents, because most users may be near those.
      */
     private static TargetEvaluation ownOrAll(TargetEvaluation own, TargetEvaluation withOthers) {
-        boolean outage = withOthers.state() == Verdict.State.UNHEALTHY && own.state() != Verdict.State.UNHEALTHY;
-        boolean downElsewhere =
-                withOthers.quorumResult().state() == Verdict.State.UNHEALTHY && !own.downOrPartlyFailing();
-        return outage || downElsewhere || !own.known() ? withOthers : own;
+        boolean outage = own.state() != Verdict.State.UNHEALTHY
+                && (withOthers.state() == Verdict.State.UNHEALTHY || withOthers.downInHalfOfNetworks());
+        return outage || !own.known() ? withOthers : own;
     }
 
     private static List<CheckView> checksOf(CdnId cdn, List<CheckView> all) {

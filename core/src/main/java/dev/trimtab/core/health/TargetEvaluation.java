@@ -224,7 +224,7 @@ final class TargetEvaluation {
         for (Map.Entry<ProbeId, BitSet> entry : failing.entrySet()) {
             int networks = entry.getValue().cardinality();
             boolean shared = suffice(networks);
-            if (shared && (networks == quorumResult.reporting() || suffice(alwaysFailing(entry.getKey())))) {
+            if (shared && networks == quorumResult.reporting()) {
                 return true;
             }
             // Exactly half of the networks must keep failing: chance does not hit the same half for eight probes.
@@ -242,17 +242,20 @@ final class TargetEvaluation {
         return networks >= quorum.networks() && networks * 2 >= quorumResult.reporting();
     }
 
-    /** In how many networks all newest probes failed. Over all networks, a lasting outage of some would look like a known brownout. */
-    private int alwaysFailing(ProbeId probe) {
+    /**
+     * Whether a check fails all its newest probes in half of the networks. The state is then at least DEGRADED. It need not stay
+     * UNHEALTHY: for users of a dead CDN, this one is still better.
+     */
+    boolean downInHalfOfNetworks() {
         BitSet networks = new BitSet();
         for (CheckView one : counted) {
-            if (one.check().probe().equals(probe)
+            if (one.kind().userPath()
                     && one.checkState().state() == HealthState.UNHEALTHY
                     && one.checkState().newest(NEWEST_MAX).failed() == NEWEST_MAX) {
                 networks.set(one.network());
             }
         }
-        return networks.cardinality();
+        return known() && suffice(networks.cardinality());
     }
 
     /** Whether more of the newest probes failed, over all networks, than a brownout explains. */

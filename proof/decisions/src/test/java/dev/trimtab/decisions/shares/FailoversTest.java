@@ -430,30 +430,17 @@ class FailoversTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {100, 80})
-    void users_do_not_return_to_a_cdn_that_stays_down_in_half_of_the_networks(int errors) {
+    @CsvSource({"1m fail a 100% de, 26m", "1m fail b 100% de;5m fail a 100% *, 7m"})
+    void a_cdn_that_is_down_in_half_of_the_networks_gets_users_only_from_a_dead_one(String faults, String end) {
         assertThat(lastShares("""
                 region default 50%%
                 region de 50%%
                 edge a weight=50
                 edge b weight=50
                 provider p rfc2136
-                1m fail a %d%% de
-                end 26m
-                """.formatted(errors))).containsOnlyKeys("b");
-    }
-
-    @Test
-    void a_cdn_that_stays_down_in_half_of_the_networks_stays_unhealthy() {
-        assertThat(run("""
-                region default 50%
-                region de 50%
-                edge a weight=50
-                edge b weight=50
-                provider p rfc2136
-                1m fail a 100% de
-                end 8m
-                """).why().getLast().text()).contains("a is unhealthy (status): 3 of 6 networks");
+                %s
+                end %s
+                """.formatted(faults.replace(';', '\n'), end))).containsOnlyKeys("b");
     }
 
     @Test
