@@ -106,19 +106,20 @@ record Destinations(Situation situation, RegionId region, Planner.Refused refuse
         return ranked(may).lastInGroup(Destinations::hasSaferPeer).lastInGroup(this::keepsItsSteps);
     }
 
-    /** A few errors are no reason to fill an origin, or a CDN that is still returning. These must fail clearly less. */
+    /** Whether a target has errors, and another one of its group should take its part of the users. */
     private static boolean hasSaferPeer(Target to, List<Target> group) {
+        return to.anySignOfErrors() && group.stream().anyMatch(peer -> !peer.equals(to) && safer(peer, to));
+    }
+
+    /** An edge in full use only has to be free of errors. Others must fail clearly less, and an origin far less if only a signal says so. */
+    private static boolean safer(Target peer, Target to) {
         double errors = Math.max(
                 SignalGate.failingPart(to), to.verdict().evidence().window().ratio());
-        Predicate<Target> provenEdge = peer -> peer.edge()
-                && !peer.returnsAfterFault()
-                && !peer.anySignOfErrors()
-                && SignalGate.errorRatio(peer) <= errors;
-        return to.anySignOfErrors()
-                && group.stream()
-                        .filter(peer -> !peer.equals(to))
-                        .anyMatch(provenEdge.or(
-                                peer -> SignalGate.failingPart(peer) + TargetComparison.GAIN_MIN <= errors));
+        if (peer.edge() && !peer.returnsAfterFault() && !peer.anySignOfErrors()) {
+            return SignalGate.errorRatio(peer) <= errors;
+        }
+        double gain = peer.edge() || to.showsErrors() ? TargetComparison.GAIN_MIN : TargetComparison.LARGE;
+        return SignalGate.failingPart(peer) + gain <= errors;
     }
 
     /** A CDN that returns after a fault takes only the rest, if the others of its group are healthy edges and one has proven that it carries more. */

@@ -257,6 +257,7 @@ final class Goals {
                         && !TargetComparison.gains(slow.verdict(), to.verdict())
                         && to.others()
                                 .anyMatch(standby -> standby.standsIn()
+                                        && !standby.anySignOfErrors()
                                         && TargetComparison.gains(slow.verdict(), standby.verdict())))
                 .findFirst()
                 .map(slow -> "it is not twice as fast as " + slow + ", whose users are on a faster standby");

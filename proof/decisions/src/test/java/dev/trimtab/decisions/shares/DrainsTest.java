@@ -591,7 +591,12 @@ class DrainsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"origin o weight=5, 3, 9231", "origin o weight=5, 10, 4800", "edge o weight=5, 3, 4800"})
+    @CsvSource({
+        "origin o weight=5, 3, 9231",
+        "origin o weight=5, 10, 9231",
+        "origin o weight=5, 25, 4800",
+        "edge o weight=5, 3, 4800"
+    })
     void a_few_reported_errors_send_all_users_to_another_edge_but_not_to_an_origin(String other, int errors, int bp) {
         assertThat(lastShares("""
                 edge b weight=60

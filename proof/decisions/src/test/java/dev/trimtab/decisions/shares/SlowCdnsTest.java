@@ -649,4 +649,17 @@ class SlowCdnsTest {
                 .allMatch(shares -> shares.get("b") == 5_000)
                 .endsWith(Map.of("a", 2_500, "b", 5_000, "c", 2_500));
     }
+
+    @Test
+    void users_of_a_slow_cdn_do_not_stay_on_a_faster_standby_with_reported_errors() {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50
+                edge c
+                1m slow a 280% *
+                1m slow b 145% *
+                12m signal c 60%
+                end 13m
+                """)).isEqualTo(Map.of("a", 2_500, "b", 7_500));
+    }
 }
