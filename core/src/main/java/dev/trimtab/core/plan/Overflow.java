@@ -85,7 +85,7 @@ record Overflow(Situation situation, RegionId region, Planner.Refused refused) {
         return returns.closed()
                 .filter(any -> recovered != Recovered.ALLOWED || !returns.mayGainEarly())
                 .map(what -> to + " waits " + what)
-                .or(() -> Guard.when(!rested, () -> to + " takes users only " + returns.onceWorkedLately()));
+                .or(() -> Guard.when(!rested, returns::untilWorkedLately));
     }
 
     /** Whether an edge has errors, but fewer than this, and may take users of a full one. With one answer, all would get them. */

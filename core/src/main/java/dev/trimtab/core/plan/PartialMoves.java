@@ -115,9 +115,9 @@ record PartialMoves(Situation situation, RegionId region, Planner.Refused refuse
                         || TargetComparison.likelyGain(from.verdict(), to.verdict()));
         Guard guard = to -> doubt(from, to).or(() -> latencyWaits(from));
         int keepsBp = reducedBp(from);
-        return toOtherStandby(from, better.and(guard::allows))
-                .filter(any -> keepsBp > 0)
-                .or(() -> reduce(from, keepsBp, better, guard, UnaryOperator.identity()));
+        Optional<Departure> allAtOnce =
+                keepsBp > 0 ? toOtherStandby(from, better.and(guard::allows)) : Optional.empty();
+        return allAtOnce.or(() -> reduce(from, keepsBp, better, guard, UnaryOperator.identity()));
     }
 
     private Optional<Departure> toLaterContract(Target from) {
@@ -229,14 +229,12 @@ record PartialMoves(Situation situation, RegionId region, Planner.Refused refuse
     /**
      * The largest share of a partly failing target: at least half of its configured share, or a small one when many
      * requests fail. Each step may move twice the share moved so far: the other CDN has carried that, and is still
-     * better. Without a share to divide, all users leave when many requests fail or no return will move them. Beside a
-     * return, those of a standby with errors leave in the same steps, and the others wait.
+     * better. Without {@link #inSteps}, all users leave when many requests fail or no return will move them, and none before.
      */
     private int reducedBp(Target from) {
         boolean large = anyAlternative(from, TargetComparison::large);
         int held = from.heldBp();
-        boolean besideReturn = from.standby() && from.failsPartly() && !large && !failsWithoutReturn(from);
-        if (situation.oneAnswer() || (from.weight() == 0 && !besideReturn)) {
+        if (!inSteps(from, large)) {
             return large ? 0 : failsWithoutReturn(from) ? afterStepBp(from) : held;
         }
         int configured = from.configuredBp();
@@ -277,6 +275,12 @@ record PartialMoves(Situation situation, RegionId region, Planner.Refused refuse
         return from.edge() || situation.oneAnswer() ? 0 : Math.max(0, from.heldBp() - step);
     }
 
+    /** A standby with some errors loses users in steps if they go to a CDN that is returning. */
+    private boolean inSteps(Target from, boolean large) {
+        return !situation.oneAnswer()
+                && (from.weight() > 0 || (from.edge() && from.failsPartly() && !large && !failsWithoutReturn(from)));
+    }
+
     /**
      * Whether a standby or an origin without weight has errors, and no edge is about to take its users back in steps. With one answer they wait for a stuck
      * return, too: otherwise their cache misses would reach the origin unchecked.
@@ -299,13 +303,16 @@ record PartialMoves(Situation situation, RegionId region, Planner.Refused refuse
     }
 
     private static Guard certainlyBetterThan(Target from) {
-        Guard rested = to -> Guard.when(
-                !to.returns().mayRelieve(from),
-                () -> to + " takes users only if it fails less, and "
-                        + to.returns().onceWorkedLately());
-        return rested.and(to -> Guard.when(
-                !TargetComparison.gains(from.verdict(), to.verdict()),
-                () -> TargetComparison.whyNoGain(from.verdict(), to.verdict())));
+        return to -> {
+            ReturnConditions returns = to.returns();
+            if (returns.mayRelieve(from) && TargetComparison.gains(from.verdict(), to.verdict())) {
+                return Optional.empty();
+            }
+            return Optional.of(
+                    returns.mayRelieve(from) || returns.workedLately()
+                            ? TargetComparison.whyNoGain(from.verdict(), to.verdict())
+                            : returns.untilWorkedLately());
+        };
     }
 
     /** Why a target that fails partly keeps all of its users; empty if some should leave, because their departure has the reason then. */
@@ -327,7 +334,7 @@ record PartialMoves(Situation situation, RegionId region, Planner.Refused refuse
         return Optional.of(
                 anyAlternative(from, TargetComparison::large)
                         ? "its last users leave only if it is unhealthy"
-                        : "more users leave only if it fails 20 points more than another target");
+                        : "these users leave only if it fails 20 points more than another target");
     }
 
     /**

@@ -449,12 +449,13 @@ final class ReturnConditions {
         return longClean || (longUsable && ((clean.isEmpty() && target.slowWithoutErrors()) || fewErrorsAfterOutage()));
     }
 
-    /** When {@link #workedLately} will be true, for reasons. */
-    String onceWorkedLately() {
+    /** The reason for users who wait for {@link #workedLately}. */
+    String untilWorkedLately() {
         Optional<Instant> clean =
                 target.state() instanceof TargetState.Away left ? left.cleanSince() : Optional.empty();
-        return "once it has worked for " + WORSE_AFTER.toMinutes() + " min"
-                + clean.map(since -> ", so it waits" + until(since.plus(WORSE_AFTER)))
+        return target + " takes users only once it has worked for " + WORSE_AFTER.toMinutes() + " min"
+                + clean.flatMap(since -> situation.pending(since.plus(WORSE_AFTER)))
+                        .map(end -> ", so it waits" + until(end))
                         .orElse("");
     }
 
