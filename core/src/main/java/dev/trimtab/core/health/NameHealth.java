@@ -97,13 +97,15 @@ public final class NameHealth {
                     new TargetEvaluation(spec.cdn(cdn), name, checks, known.getOrDefault(cdn, Baseline.INITIAL), now);
             TreeMap<CdnId, Baseline> learned = new TreeMap<>();
             List<TargetEvaluation> evaluations = new ArrayList<>(name.targets().size());
+            List<TargetEvaluation> withOthers = voting.size() > own.size()
+                    ? name.targets().stream()
+                            .map(target -> evaluate.apply(target.cdn(), checksOf(target.cdn(), voting)))
+                            .toList()
+                    : List.of();
             for (TargetSpec target : name.targets()) {
                 CdnId cdn = target.cdn();
                 Baseline baseline = known.getOrDefault(cdn, Baseline.INITIAL);
-                TargetEvaluation evaluation = evaluate.apply(cdn, checksOf(cdn, own));
-                if (voting.size() > own.size()) {
-                    evaluation = ownOrAll(evaluation, evaluate.apply(cdn, checksOf(cdn, voting)));
-                }
+                TargetEvaluation evaluation = ownOrAll(evaluate.apply(cdn, checksOf(cdn, own)), withOthers);
                 evaluations.add(evaluation);
                 learned.put(cdn, baseline.next(evaluation, evaluatedAt, now));
             }
@@ -128,13 +130,23 @@ public final class NameHealth {
     }
 
     /**
-     * Agents of other regions can complete a quorum, or show an outage in at least half of all networks. Otherwise they cannot overrule the
-     * region's own agents, because most users may be near those.
+     * Agents of other regions can complete a quorum or show an outage. Otherwise they cannot overrule the region's own agents, because
+     * most users may be near those. A lasting outage in half of all networks counts only beside an edge that fails far less:
+     * without one, the target may be the best there is.
+     *
+     * @param withOthers the evaluations of all targets with those agents; empty if there are none
      */
-    private static TargetEvaluation ownOrAll(TargetEvaluation own, TargetEvaluation withOthers) {
-        boolean outage = own.state() != Verdict.State.UNHEALTHY
-                && (withOthers.state() == Verdict.State.UNHEALTHY || withOthers.downInHalfOfNetworks());
-        return outage || !own.known() ? withOthers : own;
+    private static TargetEvaluation ownOrAll(TargetEvaluation own, List<TargetEvaluation> withOthers) {
+        for (TargetEvaluation all : withOthers) {
+            if (all.cdn().equals(own.cdn())) {
+                boolean down = all.state() == Verdict.State.UNHEALTHY
+                        || (all.edge()
+                                && all.downInHalfOfNetworks()
+                                && withOthers.stream().anyMatch(TargetEvaluation::edgeWithFewErrors));
+                return (down && own.state() != Verdict.State.UNHEALTHY) || !own.known() ? all : own;
+            }
+        }
+        return own;
     }
 
     private static List<CheckView> checksOf(CdnId cdn, List<CheckView> all) {

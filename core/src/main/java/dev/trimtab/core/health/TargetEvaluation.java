@@ -258,6 +258,11 @@ final class TargetEvaluation {
         return known() && suffice(networks.cardinality());
     }
 
+    /** Whether it is an edge that works, or has at most a brownout. */
+    boolean edgeWithFewErrors() {
+        return edge() && state.usable() && evidence.window().ratio() < BROWNOUT_RATIO_MAX;
+    }
+
     /** Whether more of the newest probes failed, over all networks, than a brownout explains. */
     private boolean exceedsBrownout(ProbeId probe, int newest, DetectSpec detect, Instant now) {
         ProbeCounts probes = ProbeCounts.NONE;

@@ -342,7 +342,7 @@ public final class TargetComparison {
         Evidence left = from.evidence();
         return justEnded(left)
                 ? "its last " + left.passedInARow() + " probes passed, so the fault may be over"
-                : to.target().cdn() + " is not proven to fail half as often and 4 points less ("
+                : to.target().cdn() + " is not proven to fail half as often and 4 points less (outside outages, "
                         + to.evidence().fresh() + " newest probes failed there, " + left.fresh() + " at "
                         + from.target().cdn() + ")";
     }

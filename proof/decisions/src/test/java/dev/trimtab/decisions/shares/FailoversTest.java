@@ -430,7 +430,7 @@ class FailoversTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"1m fail a 100% de, 26m", "1m fail b 100% de;5m fail a 100% *, 7m"})
+    @CsvSource({"1m fail a 100% de;15m fail b 6% *, 36m", "1m fail b 100% de;5m fail a 100% *, 7m"})
     void a_cdn_that_is_down_in_half_of_the_networks_gets_users_only_from_a_dead_one(String faults, String end) {
         assertThat(lastShares("""
                 region default 50%%
@@ -457,5 +457,22 @@ class FailoversTest {
                 """))
                 .noneMatch(shares -> shares.containsKey("o"))
                 .endsWith(Map.of("b", 6_000, "c", 4_000));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "origin b, 1m fail b 100% de;8m fail a 100% *",
+        "edge b weight=50, 1m fail a 100% de;1m fail b 100% de;8m fail a 80% default"
+    })
+    void an_outage_in_a_region_that_is_not_steered_does_not_hide_the_only_way_out(String other, String faults) {
+        assertThat(lastShares("""
+                region default 95%%
+                region de 5%%
+                edge a weight=50
+                %s
+                provider p rfc2136
+                %s
+                end 9m
+                """.formatted(other, faults.replace(';', '\n')))).containsOnlyKeys("b");
     }
 }
