@@ -12,7 +12,7 @@ import java.util.SortedMap;
  * @param present the probes of the last two minutes: at least five of every check, at most ten
  * @param window the probes within {@code detect.window}
  * @param fresh the newest probes of every check, up to {@code detect.window}, that ran after its last outage. During a
- *     brownout, only an outage of the whole target counts as one
+ *     brownout, or while it stays down in a quorum of networks, only an outage of the whole target counts as one
  * @param halfHour the probes of the last 30 minutes
  * @param trimmed the probes of the last 30 minutes that ran after the last outage or fault. The worst networks, one fewer than
  *     the quorum needs, count as no worse than the next one, so that a minority cannot raise the ratio

@@ -51,6 +51,8 @@ final class FailureStats {
         private ProbeCounts fresh = ProbeCounts.NONE;
         /** The same with the runs of failures that were no outage of the target. */
         private ProbeCounts freshWithRuns = ProbeCounts.NONE;
+        /** The newest probes of checks that have been down for minutes, while the target was not. */
+        private ProbeCounts stayingDown = ProbeCounts.NONE;
 
         private final List<ProbeHistory> histories = new ArrayList<>(1);
         private double factors;
@@ -164,9 +166,11 @@ final class FailureStats {
             present.add(checkState.newest(presentProbes));
             ProbeCounts sinceOutage = checkState.newestSinceOutage(memory, detect.fall());
             network.fresh = network.fresh.plus(sinceOutage);
+            ProbeCounts withRuns = checkState.newest(Math.min(memory, afterOutage.probes()));
             if (sinceOutage.probes() > 0) {
-                network.freshWithRuns =
-                        network.freshWithRuns.plus(checkState.newest(Math.min(memory, afterOutage.probes())));
+                network.freshWithRuns = network.freshWithRuns.plus(withRuns);
+            } else if (withRuns.failed() >= presentProbes) {
+                network.stayingDown = network.stayingDown.plus(withRuns);
             }
             if (newest.probes() > 0 && checkState.latency().samples() > 0) {
                 network.add(checkState.latency());
@@ -280,7 +284,15 @@ final class FailureStats {
         }
         // During a brownout, short runs of failures are part of it. Without them it would seem to be over.
         boolean brownout = lasting.exceeds(Evidence.CLEAN_FLOOR, BROWNOUT_ALPHA);
-        List<ProbeCounts> fresh = worstFirst(network -> brownout ? network.freshWithRuns : network.fresh);
+        // So is a lasting outage in a quorum of networks.
+        boolean regional = brownout
+                && networks.stream()
+                                .filter(network -> network.stayingDown.probes() > 0)
+                                .count()
+                        > trim;
+        List<ProbeCounts> fresh = worstFirst(network -> regional
+                ? network.freshWithRuns.plus(network.stayingDown)
+                : brownout ? network.freshWithRuns : network.fresh);
         return new Evidence(
                 last.counts(),
                 present.counts(),

@@ -20,6 +20,7 @@ import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /** The verdicts of one name and the baselines of its targets. Immutable. */
 public final class NameHealth {
@@ -95,6 +96,7 @@ public final class NameHealth {
             SortedMap<CdnId, Baseline> known = baselines.getOrDefault(region, Collections.emptySortedMap());
             BiFunction<CdnId, List<CheckView>, TargetEvaluation> evaluate = (cdn, checks) ->
                     new TargetEvaluation(spec.cdn(cdn), name, checks, known.getOrDefault(cdn, Baseline.INITIAL), now);
+            SortedMap<CdnId, Verdict> before = verdicts.getOrDefault(region, Collections.emptySortedMap());
             TreeMap<CdnId, Baseline> learned = new TreeMap<>();
             List<TargetEvaluation> evaluations = new ArrayList<>(name.targets().size());
             List<TargetEvaluation> withOthers = voting.size() > own.size()
@@ -105,14 +107,15 @@ public final class NameHealth {
             for (TargetSpec target : name.targets()) {
                 CdnId cdn = target.cdn();
                 Baseline baseline = known.getOrDefault(cdn, Baseline.INITIAL);
-                TargetEvaluation evaluation = ownOrAll(evaluate.apply(cdn, checksOf(cdn, own)), withOthers);
+                TargetEvaluation evaluation =
+                        ownOrAll(evaluate.apply(cdn, checksOf(cdn, own)), withOthers, before.get(cdn));
                 evaluations.add(evaluation);
                 learned.put(cdn, baseline.next(evaluation, evaluatedAt, now));
             }
             nextBaselines.put(region, ImmutableMaps.sorted(learned));
             List<TargetEvaluation> deciding =
                     BrokenRequests.without(evaluations, cdn -> hasUsers.test(region, cdn), evaluate);
-            nextVerdicts.put(region, ImmutableMaps.sorted(verdicts(name, region, deciding, now)));
+            nextVerdicts.put(region, ImmutableMaps.sorted(verdicts(name, region, deciding, before, now)));
         }
         boolean clean = true;
         for (CheckView check : all) {
@@ -131,19 +134,22 @@ public final class NameHealth {
 
     /**
      * Agents of other regions can complete a quorum or show an outage. Otherwise they cannot overrule the region's own agents, because
-     * most users may be near those. A lasting outage in half of all networks counts only beside an edge that fails far less:
+     * most users may be near those. Many errors in other regions count only beside an edge that fails far less:
      * without one, the target may be the best there is.
      *
      * @param withOthers the evaluations of all targets with those agents; empty if there are none
+     * @param last the target's previous verdict
      */
-    private static TargetEvaluation ownOrAll(TargetEvaluation own, List<TargetEvaluation> withOthers) {
+    private static TargetEvaluation ownOrAll(
+            TargetEvaluation own, List<TargetEvaluation> withOthers, @Nullable Verdict last) {
         for (TargetEvaluation all : withOthers) {
             if (all.cdn().equals(own.cdn())) {
-                boolean down = all.state() == Verdict.State.UNHEALTHY
-                        || (all.edge()
-                                && all.downInHalfOfNetworks()
+                boolean countedBefore =
+                        last != null && last.votes().size() > own.votes().size();
+                boolean worse = all.state() == Verdict.State.UNHEALTHY
+                        || (all.failsMostlyOutside(own, countedBefore)
                                 && withOthers.stream().anyMatch(TargetEvaluation::edgeWithFewErrors));
-                return (down && own.state() != Verdict.State.UNHEALTHY) || !own.known() ? all : own;
+                return (worse && own.state() != Verdict.State.UNHEALTHY) || !own.known() ? all : own;
             }
         }
         return own;
@@ -168,9 +174,12 @@ public final class NameHealth {
         return Instant.ofEpochSecond(clean ? ownMinuteEnds : Math.min(ownMinuteEnds, minuteEnds));
     }
 
-    private SortedMap<CdnId, Verdict> verdicts(
-            NameSpec name, RegionId region, List<TargetEvaluation> evaluations, Instant now) {
-        SortedMap<CdnId, Verdict> before = verdicts.getOrDefault(region, Collections.emptySortedMap());
+    private static SortedMap<CdnId, Verdict> verdicts(
+            NameSpec name,
+            RegionId region,
+            List<TargetEvaluation> evaluations,
+            SortedMap<CdnId, Verdict> before,
+            Instant now) {
         FaultAttributor attributor = new FaultAttributor(evaluations);
         TreeMap<CdnId, Verdict> next = new TreeMap<>();
         List<Vote> votes = List.of();

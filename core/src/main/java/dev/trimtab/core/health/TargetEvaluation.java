@@ -223,7 +223,7 @@ final class TargetEvaluation {
         }
         for (Map.Entry<ProbeId, BitSet> entry : failing.entrySet()) {
             int networks = entry.getValue().cardinality();
-            boolean shared = suffice(networks);
+            boolean shared = networks >= quorum.networks() && networks * 2 >= quorumResult.reporting();
             if (shared && networks == quorumResult.reporting()) {
                 return true;
             }
@@ -238,24 +238,19 @@ final class TargetEvaluation {
         return false;
     }
 
-    private boolean suffice(int networks) {
-        return networks >= quorum.networks() && networks * 2 >= quorumResult.reporting();
-    }
-
     /**
-     * Whether a check fails all its newest probes in half of the networks. The state is then at least DEGRADED. It need not stay
-     * UNHEALTHY: for users of a dead CDN, this one is still better.
+     * Whether it is an edge whose errors lie mostly with the agents that another evaluation lacks. At first they must exceed a
+     * brownout, and affect half of the networks. After that they count until the fault is over, so that chance does not change the verdict.
      */
-    boolean downInHalfOfNetworks() {
-        BitSet networks = new BitSet();
-        for (CheckView one : counted) {
-            if (one.kind().userPath()
-                    && one.checkState().state() == HealthState.UNHEALTHY
-                    && one.checkState().newest(NEWEST_MAX).failed() == NEWEST_MAX) {
-                networks.set(one.network());
-            }
-        }
-        return known() && suffice(networks.cardinality());
+    boolean failsMostlyOutside(TargetEvaluation ofFewerAgents, boolean countedBefore) {
+        Evidence fewer = ofFewerAgents.evidence;
+        boolean moreErrors = countedBefore
+                ? evidence.window().ratio() > fewer.window().ratio()
+                : evidence.failingNetworks().size() * 2 >= quorumResult.reporting()
+                        && evidence.present().ratio()
+                                > Math.max(
+                                        BROWNOUT_RATIO_MAX, 2 * fewer.present().ratio());
+        return edge() && downOrPartlyFailing() && moreErrors;
     }
 
     /** Whether it is an edge that works, or has at most a brownout. */

@@ -475,4 +475,18 @@ class FailoversTest {
                 end 9m
                 """.formatted(other, faults.replace(';', '\n')))).containsOnlyKeys("b");
     }
+
+    @ParameterizedTest
+    @CsvSource({"1m fail a 100% de;3m fail b 100% *;5m fail b 0% *, 13m", "1m fail a 80% de, 5m"})
+    void users_leave_a_cdn_with_many_errors_in_a_region_that_is_not_steered(String faults, String end) {
+        assertThat(lastShares("""
+                region default 50%%
+                region de 50%%
+                edge a weight=50
+                edge b weight=50
+                provider p rfc2136
+                %s
+                end %s
+                """.formatted(faults.replace(';', '\n'), end))).containsOnlyKeys("b");
+    }
 }
