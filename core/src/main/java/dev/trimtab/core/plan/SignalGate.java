@@ -19,6 +19,20 @@ final class SignalGate {
 
     /** Why the CDN gets no more users; empty when it may. */
     static Optional<String> holds(Target target) {
+        return errors(target).or(() -> missingValue(target));
+    }
+
+    /** The same for a return, which goes on despite errors if the other targets' users get at least twice as many. */
+    static Optional<String> holdsReturn(Target target) {
+        double failingBp = target.others()
+                .mapToDouble(from -> from.heldBp() * failingPart(from))
+                .sum();
+        return errors(target)
+                .filter(any -> 2 * errorRatio(target) * (Shares.WHOLE - target.heldBp()) >= failingBp)
+                .or(() -> missingValue(target));
+    }
+
+    private static Optional<String> missingValue(Target target) {
         Situation situation = target.situation();
         if (situation.signals().readings().isEmpty()) {
             return Optional.empty();
@@ -36,7 +50,7 @@ final class SignalGate {
                 .targets(target.region())
                 .filter(other -> other.spec().kind() == CdnKind.ORIGIN && !other.equals(target))
                 .flatMap(origin -> Stream.concat(unknown(origin, Measure.REQUESTS), unknown(origin, Measure.DEMAND)));
-        return errors(target).or(() -> Stream.concat(own, ofOrigins).findFirst());
+        return Stream.concat(own, ofOrigins).findFirst();
     }
 
     /** Whether its limit in requests per second cannot be applied, because the signal of the demand has no value. */

@@ -355,4 +355,18 @@ class ReturnsTest {
                 .extracting(shares -> shares.get("b"))
                 .endsWith(100, 1_100, 1_500, 3_000, 6_000, 7_500);
     }
+
+    @ParameterizedTest
+    @CsvSource({"40%, 5000", "5%, 0"})
+    void users_return_to_reported_errors_only_from_twice_as_many(String errorsAtB, int returnedBp) {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50
+                1m fail a 100%% *
+                3m fail a 0%% *
+                3m signal a 3%%
+                10m signal b %s
+                end 50m
+                """.formatted(errorsAtB)).getOrDefault("a", 0)).isEqualTo(returnedBp);
+    }
 }
