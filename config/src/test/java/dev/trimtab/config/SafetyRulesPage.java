@@ -26,7 +26,7 @@ final class SafetyRulesPage {
 
     private static final String BETWEEN = """
 
-            **No rule is needed** for empty shares, shares that are all zero or do not add up, record types, TTLs, NS or DNSSEC. A
+            **No rule is needed** for empty or incomplete shares, record types, TTLs, NS or DNSSEC. A
             plan consists of shares per region, with reasons, and cannot express these. Before Trimtab sends the records, it compares
             name, type, TTL and answers with the plan once more.
 

@@ -164,15 +164,15 @@ record Destinations(Situation situation, RegionId region, Planner.Refused refuse
 
     /**
      * Whether an edge whose probes pass is far better than a target that is slow, down in one network, or has errors by its signal.
-     * Not with one answer: the weights would soon move all users a second time.
+     * With one answer, only the signal counts: otherwise the weights would soon move all users a second time.
      */
     private boolean servesFarBetter(Target edge, Target other) {
         boolean farBetterByProbes =
                 (other.verdict().slowOnly() && TargetComparison.gains(other.verdict(), edge.verdict()))
                         || (TargetComparison.failsFarMore(other.verdict(), edge.verdict())
                                 && other.downIn().isPresent());
-        return ((farBetterByProbes && SignalGate.errors(edge).isEmpty()) || SignalGate.failsFarMore(other, edge))
-                && !situation.oneAnswer()
+        return ((farBetterByProbes && SignalGate.errors(edge).isEmpty() && !situation.oneAnswer())
+                        || SignalGate.failsFarMore(other, edge))
                 && staysUsable(edge)
                 && (edge.in() || edge.reducedForLatency())
                 && !edge.showsErrors()

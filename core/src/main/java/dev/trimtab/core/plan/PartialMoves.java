@@ -88,6 +88,9 @@ record PartialMoves(Situation situation, RegionId region, Planner.Refused refuse
                 return Optional.of("it is only slow, and failback.mode holds the return to " + to);
             }
         }
+        if (from.slowEdge() && TargetComparison.failedMoreInWindow(to.verdict(), from.verdict())) {
+            return Optional.of("it is only slow, and " + to + " has more errors (" + to.healthInNumbers() + ")");
+        }
         Evidence there = to.verdict().evidence();
         boolean moreErrors = to.in()
                 && there.halfHour().ratio()
@@ -251,6 +254,7 @@ record PartialMoves(Situation situation, RegionId region, Planner.Refused refuse
         boolean failsAboveItsShare =
                 from.heldBp() > from.configuredBp() && !from.verdict().slowOnly();
         Predicate<Target> carries = to -> to.returning()
+                || (from.standby() && to.standsIn())
                 || (to.state() instanceof TargetState.Out && to.returns().asksFirst())
                 || (failsAboveItsShare && TargetComparison.likelyGain(from.verdict(), to.verdict()));
         int carried = targets()
@@ -275,10 +279,12 @@ record PartialMoves(Situation situation, RegionId region, Planner.Refused refuse
         return from.edge() || situation.oneAnswer() ? 0 : Math.max(0, from.heldBp() - step);
     }
 
-    /** A standby with some errors loses users in steps if they go to a CDN that is returning. */
+    /** A standby loses users in steps if it is slow, or has some errors and they go to a CDN that is returning. */
     private boolean inSteps(Target from, boolean large) {
         return !situation.oneAnswer()
-                && (from.weight() > 0 || (from.edge() && from.failsPartly() && !large && !failsWithoutReturn(from)));
+                && (from.weight() > 0
+                        || (from.slowEdge() && from.standsIn())
+                        || (from.edge() && from.failsPartly() && !large && !failsWithoutReturn(from)));
     }
 
     /**
@@ -356,11 +362,14 @@ record PartialMoves(Situation situation, RegionId region, Planner.Refused refuse
         return suitable(from, to) && to.returns().mayRelieve(from);
     }
 
-    /** An origin takes only users with errors, and needs a weight for those of an edge. */
+    /** An origin takes only users with errors, and needs a weight for those of an edge, unless a failover has put them back on one that they had left. */
     private static boolean suitable(Target from, Target to) {
         return !to.equals(from)
                 && to.usable()
-                && (to.edge() || (from.failsPartly() && !to.sorryPage() && (to.weight() > 0 || !from.edge())));
+                && (to.edge()
+                        || (from.failsPartly()
+                                && !to.sorryPage()
+                                && (to.weight() > 0 || !from.edge() || (from.lastEdgeInOutage() && !from.rested()))));
     }
 
     private static Stream<Target> candidates(Target from) {

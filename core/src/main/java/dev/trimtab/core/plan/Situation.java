@@ -509,6 +509,11 @@ public record Situation(
         return target(region, cdn).failsWhereKnown();
     }
 
+    /** See {@link Target#lastEdgeInOutage}. */
+    public boolean onLastEdgeInOutage(RegionId region) {
+        return probed(region).anyMatch(edge -> edge.heldBp() > 0 && edge.lastEdgeInOutage());
+    }
+
     /** Whether a freeze holds this for the name. */
     boolean frozen(Intervention.Freeze.Scope scope) {
         return interventions.freezeOf(name.name(), scope).isPresent();

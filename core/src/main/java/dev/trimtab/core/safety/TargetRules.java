@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /** Safety rules about the targets that get users. They apply to every change. */
 public final class TargetRules {
@@ -65,7 +66,7 @@ public final class TargetRules {
     /** Keeps the share of the last usable edge in a region. */
     public static final SafetyRule LIVE_EDGE = new SafetyRule(
             Intervention.Drain.LIVE_EDGE,
-            "a plan removing a region's last usable edge, or a command sending a removed CDN's users to unusable targets (drains: also full ones)."
+            "a plan removing a region's last usable edge (except for single answers during outages), or a command sending a removed CDN's users to unusable targets (drains: also full ones)."
                     + " Also an unpublished pin giving more users to a target that has failed since: only its recovery or a new pin lifts this",
             "another healthy edge",
             TargetRules::liveEdge);
@@ -131,8 +132,13 @@ public final class TargetRules {
         long targets =
                 input.name().targets().size() - input.targets(CdnKind.STATIC).count();
         if (allTargetsFail(input.spec(), input.name(), input.verdicts()) && !onlyToSorryPage(input)) {
-            return ALL_TARGETS_RED.holds(
-                    "all " + targets + " targets fail at the same time, so the origin or our own probes are suspect");
+            String gates = input.situation().gates().entrySet().stream()
+                    .filter(gate -> !gate.getValue().passable()
+                            && input.name().target(gate.getKey()).isPresent())
+                    .map(gate -> "; " + gate.getKey() + " may fail only because its gate is not open")
+                    .collect(Collectors.joining());
+            return ALL_TARGETS_RED.holds("all " + targets
+                    + " targets fail at the same time, so the origin or our own probes are suspect" + gates);
         }
         long usable = input.verdicts().values().stream()
                 .flatMap(byCdn -> byCdn.values().stream())
@@ -232,7 +238,11 @@ public final class TargetRules {
             long before =
                     input.current().map(plan -> liveEdges(input, region, plan)).orElse(0L);
             long after = liveEdges(input, region, input.wanted());
-            if (before >= EDGES_MIN && after < EDGES_MIN) {
+            // With one answer, no part of the users can stay on an edge that is too small or has errors.
+            boolean mayLeave = input.move() != Move.OPERATOR
+                    && input.situation().oneAnswer()
+                    && input.situation().onLastEdgeInOutage(region);
+            if (before >= EDGES_MIN && after < EDGES_MIN && !mayLeave) {
                 return LIVE_EDGE.holds("region " + region + " would have " + after + " usable edges, has " + before
                         + ", needs " + EDGES_MIN);
             }

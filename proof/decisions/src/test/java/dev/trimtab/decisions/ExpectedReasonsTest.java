@@ -14,6 +14,17 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("slow")
 class ExpectedReasonsTest {
     @Test
+    void a_closed_gate_is_named_while_all_targets_fail() {
+        assertThat(reasons("""
+                edge a weight=100
+                origin o gate
+                1m gates refuse
+                2m fail a 100% *
+                end 4m
+                """).getLast()).contains("o may fail only because its gate is not open");
+    }
+
+    @Test
     void a_new_weight_says_why_it_waits() {
         assertThat(reasons("""
                 edge a weight=50

@@ -144,4 +144,28 @@ class GatedOriginsTest {
                 end 4m
                 """).gates()).hasSize(1);
     }
+
+    @Test
+    void the_one_answer_goes_on_from_an_overloaded_standby_once_the_gate_is_open() {
+        assertThat(lastShares("""
+                edge a weight=100
+                edge b capacity=20%
+                origin o gate
+                provider p rfc2136
+                1m fail a 100% *
+                end 5m
+                """)).containsOnlyKeys("o");
+    }
+
+    @Test
+    void users_go_on_from_a_cdn_that_they_had_left_for_errors_once_the_gate_is_open() {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50
+                origin o gate
+                1m fail b 20% *
+                20m fail a 100% *
+                end 35m
+                """).get("o")).isGreaterThan(5_000);
+    }
 }

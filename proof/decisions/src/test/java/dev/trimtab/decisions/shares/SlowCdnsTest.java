@@ -662,4 +662,15 @@ class SlowCdnsTest {
                 end 13m
                 """)).isEqualTo(Map.of("a", 2_500, "b", 7_500));
     }
+
+    @Test
+    void users_of_a_slow_cdn_do_not_go_to_errors_in_one_network_after_a_few_lucky_probes() {
+        assertThat(allShares("""
+                edge a weight=50
+                edge b weight=50
+                1m fail b 30% * only=network
+                5m slow a 400% *
+                end 30m
+                """)).hasSize(1);
+    }
 }

@@ -8,6 +8,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Which standby gets users, and when they leave it. */
@@ -245,5 +246,31 @@ class StandbysTest {
                 8m fail b 12%% *
                 end 19m
                 """.formatted(failback))).containsOnlyKeys("c");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"edge c, 21m, c", "3m fail a 0% *;4m slow a 170% *, 70m, a"})
+    void users_leave_a_slow_standby_for_a_far_faster_cdn(String more, String end, String faster) {
+        assertThat(lastShares("""
+                edge a weight=100
+                edge b
+                1m fail a 100%% *
+                %s
+                5m slow b 3000%% *
+                end %s
+                """.formatted(more.replace(';', '\n'), end))).containsOnlyKeys(faster);
+    }
+
+    @Test
+    void the_one_answer_goes_to_a_standby_instead_of_a_cdn_with_many_reported_errors() {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50
+                edge c
+                provider p rfc2136
+                1m signal b 90%
+                2m fail a 100% *
+                end 15m
+                """)).containsOnlyKeys("c");
     }
 }
