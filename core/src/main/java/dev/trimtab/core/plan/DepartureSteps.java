@@ -90,7 +90,7 @@ record DepartureSteps(
         Overflow.Recovered recovered = why == Why.FAILOVER ? Overflow.Recovered.ANY : Overflow.Recovered.RESTED;
         Function<Target, Ranking> others = full -> refused.refuses(full)
                 ? Ranking.NONE
-                : Overflow.insteadOf(full, refused, recovered).only(to -> openToAll(to, leaving));
+                : Overflow.insteadOf(full, refused, recovered).only(to -> allWhoLeaveMayUse(to, leaving));
         return switch (why) {
             case FAILOVER -> allocation.failOver(allocation.warmestFirst(leaving), others);
             case OPERATOR ->
@@ -100,7 +100,7 @@ record DepartureSteps(
     }
 
     /** Whether all who leave in its region may go there. Otherwise they would pass their guard by way of a full target. */
-    private static boolean openToAll(Target to, List<Users> leaving) {
+    private static boolean allWhoLeaveMayUse(Target to, List<Users> leaving) {
         return leaving.stream()
                 .filter(users -> users.region().equals(to.region()))
                 .allMatch(users -> users.to().cdns().contains(to.cdn()));
@@ -228,7 +228,7 @@ record DepartureSteps(
         RegionId region = from.region();
         Optional<String> wait = partWaits(from, base, allocation);
         boolean someFit = base.in(region).movedTo(allocation.shares(region)) >= MOVE_MIN_BP;
-        String keeps = from + " keeps " + from.shareInWords(from.shareIn(wait.isPresent() ? base : plan));
+        String keeps = from.keeps(from.shareIn(wait.isPresent() ? base : plan));
         String lack = why == Why.RELIEF ? "may take more" : "has capacity for it";
         String next = wait.isPresent() && someFit ? ", and the next part waits" + wait.get() : "";
         notes.accept(region, keeps + ": no other target " + lack + " (" + allocation.fullIn(region) + ")" + next);

@@ -56,7 +56,7 @@ record Failovers(Situation situation, RegionId region, Planner.Refused refused) 
                         .filter(Failovers::mostlyWorks)
                         .flatMap(origin -> edgesAwaited(origin).stream())
                         .findFirst()
-                        .map(why -> page + " keeps " + page.shareInWords(page.heldBp()) + ": " + why));
+                        .map(why -> page.keeps(page.heldBp()) + ": " + why));
     }
 
     /**
@@ -142,7 +142,7 @@ record Failovers(Situation situation, RegionId region, Planner.Refused refused) 
 
     private Optional<Departure> failover(Target from) {
         Verdict failing = from.verdict();
-        String keeps = from + " keeps " + from.shareInWords(from.heldBp());
+        String keeps = from.keeps(from.heldBp());
         Guard helps = helps(failing);
         Ranking hoped = destinations().ranked(to -> lacksProof(failing, to) || helps.allows(to));
         Guard inOrder = helps.and(afterAwaitedEdge(failing, hoped.all().toList()));

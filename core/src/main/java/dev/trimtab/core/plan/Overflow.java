@@ -49,7 +49,7 @@ record Overflow(Situation situation, RegionId region, Planner.Refused refused) {
                                         "an outage that has just begun elsewhere may reach this region, so users wait for one round of probes"))
                 .and(Overflow::faultOfOtherRegion)
                 .and(to -> recovered == Recovered.RESTED ? drains.badDetour(full, to) : Optional.empty())
-                .and(to -> overflow.tooEarly(to, recovered))
+                .and(to -> overflow.awaitsReturn(to, recovered))
                 .and(to -> to.returns().justFailed());
     }
 
@@ -72,7 +72,7 @@ record Overflow(Situation situation, RegionId region, Planner.Refused refused) {
     }
 
     /** Holds a CDN that users have left. */
-    private Optional<String> tooEarly(Target to, Recovered recovered) {
+    private Optional<String> awaitsReturn(Target to, Recovered recovered) {
         if (to.in() || recovered == Recovered.ANY) {
             return Optional.empty();
         }

@@ -6,6 +6,7 @@ import dev.trimtab.core.plan.Planner.Refused;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -123,26 +124,56 @@ record Overloads(Situation situation, CapacityLimits limits) {
                 .map(errors -> errors + ", and all users would go there");
     }
 
-    /** Why a plan keeps the users of an overloaded target there: the guard that holds each other target, or the limits that these reach. */
-    Optional<String> whyKept(Target from, CapacityLimits.Limit limit, Refused refused, Plan plan, Recovered recovered) {
+    /** Whether its own users exceed a limit, and neither a failover, a drain nor a pin decides about them. */
+    boolean overloaded(Target full, CapacityLimits.Limit limit) {
+        return limit.direct(situation.published()) > limit.limitBp() + CapacityLimits.ROUNDING_BP
+                && full.heldBp() > 0
+                && !full.leaving()
+                && !situation.pinned(full.region());
+    }
+
+    /** Notes why users stay on overloaded targets: the limits that the other targets reach, and the guards that hold them. */
+    void noteWhyKept(Refused refused, Recovered recovered, BiConsumer<RegionId, String> notes) {
+        Plan plan = situation.published();
         List<CapacityLimits.Limit> exceeded = limits.exceeded(plan);
+        if (exceeded.isEmpty()) {
+            return;
+        }
+        Allocation allocation = new Allocation(situation, limits.and(refused.shortening()), plan);
+        List<Target> withoutRoom = allocation.move(overflow(refused.withFull(exceeded), plan, recovered, 0)).stream()
+                .filter(Users::mayMove)
+                .map(Users::source)
+                .toList();
+        for (CapacityLimits.Limit limit : exceeded) {
+            for (RegionId region : limit.regions()) {
+                Target from = situation.target(region, limit.cdn());
+                if (overloaded(from, limit)) {
+                    Optional<String> room = Guard.when(
+                            withoutRoom.contains(from),
+                            () -> "no other target has capacity for it (" + allocation.fullIn(region) + ")");
+                    Stream.concat(room.stream(), holds(from, limit, exceeded, refused, recovered).stream())
+                            .reduce((one, other) -> one + "; " + other)
+                            .ifPresent(why -> notes.accept(region, from.keeps(from.heldBp()) + ": " + why));
+                }
+            }
+        }
+    }
+
+    private Optional<String> holds(
+            Target from,
+            CapacityLimits.Limit limit,
+            List<CapacityLimits.Limit> exceeded,
+            Refused refused,
+            Recovered recovered) {
         Guard fullToo = to -> exceeded.stream()
                 .filter(other -> other.appliesTo(to))
                 .findFirst()
                 .map(other -> to + " is full, too (" + other + ")");
         Guard guard = Overflow.guard(from, refused, recovered)
-                .and(fewerErrors(from, limits.excess(limit, plan)))
+                .and(fewerErrors(from, limits.excess(limit, situation.published())))
                 .and(fullToo);
         // The reasons of the region name failing targets, drains, vetoes and gates already.
         Guard excluded = new Destinations(situation, from.region(), refused)::excluded;
-        Optional<String> holds = guard.reasonsAgainst(from.others().filter(to -> to.usable() && excluded.allows(to)));
-        Allocation allocation = new Allocation(situation, limits.and(refused.shortening()), plan);
-        Optional<String> room = allocation.move(overflow(refused.withFull(exceeded), plan, recovered, 0)).stream()
-                .filter(left -> left.source().equals(from) && left.mayMove())
-                .findFirst()
-                .map(left -> "no other target has capacity for it (" + allocation.fullIn(from.region()) + ")");
-        return Stream.concat(room.stream(), holds.stream())
-                .reduce((one, other) -> one + "; " + other)
-                .map(why -> from + " keeps " + from.shareInWords(from.shareIn(plan)) + ": " + why);
+        return guard.reasonsAgainst(from.others().filter(to -> to.usable() && excluded.allows(to)));
     }
 }

@@ -90,15 +90,15 @@ record Rebalancing(Situation situation, CapacityLimits limits, Goals goals, BiCo
                         || same.shares().keySet().stream()
                                 .anyMatch(region -> !small(region, same.in(region), plan.in(region), limited));
         Plan allowed = overloads().relieve(refused, weighted, Recovered.ALLOWED);
-        Plan offered = situation.failback().mode() == FailbackSpec.Mode.MANUAL
-                ? inWholeParts(same, overloads().relieve(refused, weighted, Recovered.IF_APPROVED))
-                : allowed;
+        boolean manual = situation.failback().mode() == FailbackSpec.Mode.MANUAL;
+        Plan offered =
+                manual ? inWholeParts(same, overloads().relieve(refused, weighted, Recovered.IF_APPROVED)) : allowed;
         boolean asks = !worthAWrite.test(allowed) && worthAWrite.test(offered);
         Plan plan = asks ? offered : allowed;
         noteCaps(caps, plan);
         noteFullTargets(exceeded, plan, asks);
         if (!worthAWrite.test(plan)) {
-            noteOverloadsKept(exceeded, refused);
+            overloads().noteWhyKept(refused, manual ? Recovered.IF_APPROVED : Recovered.ALLOWED, notes);
             return warming(refused, plan);
         }
         Optional<Instant> nextPart =
@@ -122,7 +122,7 @@ record Rebalancing(Situation situation, CapacityLimits limits, Goals goals, BiCo
         for (CapacityLimits.Limit limit : exceeded) {
             for (RegionId region : limit.regions()) {
                 Target full = situation.target(region, limit.cdn());
-                if (overloaded(full, limit) || full.shareIn(plan) < full.heldBp()) {
+                if (overloads().overloaded(full, limit) || full.shareIn(plan) < full.heldBp()) {
                     notes.accept(
                             region,
                             limit.cdn()
@@ -131,29 +131,6 @@ record Rebalancing(Situation situation, CapacityLimits limits, Goals goals, BiCo
                                             : " has more users than it can serve: ")
                                     + limit
                                     + (asks ? Goals.ASKS_FIRST : ""));
-                }
-            }
-        }
-    }
-
-    /** Whether its own users exceed a limit, and neither a failover, a drain nor a pin decides about them. */
-    private boolean overloaded(Target full, CapacityLimits.Limit limit) {
-        return limit.direct(situation.published()) > limit.limitBp() + CapacityLimits.ROUNDING_BP
-                && full.heldBp() > 0
-                && !full.leaving()
-                && !situation.pinned(full.region());
-    }
-
-    private void noteOverloadsKept(List<CapacityLimits.Limit> exceeded, Refused refused) {
-        Recovered recovered =
-                situation.failback().mode() == FailbackSpec.Mode.MANUAL ? Recovered.IF_APPROVED : Recovered.ALLOWED;
-        for (CapacityLimits.Limit limit : exceeded) {
-            for (RegionId region : limit.regions()) {
-                Target full = situation.target(region, limit.cdn());
-                if (overloaded(full, limit)) {
-                    overloads()
-                            .whyKept(full, limit, refused, situation.published(), recovered)
-                            .ifPresent(why -> notes.accept(region, why));
                 }
             }
         }

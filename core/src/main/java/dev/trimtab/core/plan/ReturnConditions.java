@@ -441,22 +441,26 @@ final class ReturnConditions {
 
     /** Whether a CDN that users left has been healthy for five minutes, or usable for as long and is only slow or has few errors now. */
     boolean workedLately() {
-        Optional<Instant> clean =
-                target.state() instanceof TargetState.Away left ? left.cleanSince() : Optional.empty();
-        boolean longClean = clean.filter(since -> situation.reached(since.plus(WORSE_AFTER)))
-                .isPresent();
+        Optional<Instant> clean = longCleanAt();
+        boolean longClean = clean.filter(situation::reached).isPresent();
         boolean longUsable = situation.reached(target.verdict().sameUseSince().plus(WORSE_AFTER));
         return longClean || (longUsable && ((clean.isEmpty() && target.slowWithoutErrors()) || fewErrorsAfterOutage()));
     }
 
     /** The reason for users who wait for {@link #workedLately}. */
     String untilWorkedLately() {
-        Optional<Instant> clean =
-                target.state() instanceof TargetState.Away left ? left.cleanSince() : Optional.empty();
         return target + " takes users only once it has worked for " + WORSE_AFTER.toMinutes() + " min"
-                + clean.flatMap(since -> situation.pending(since.plus(WORSE_AFTER)))
+                + longCleanAt()
+                        .flatMap(situation::pending)
                         .map(end -> ", so it waits" + until(end))
                         .orElse("");
+    }
+
+    /** When it will have been healthy for five minutes since users left; empty while it is not healthy. */
+    private Optional<Instant> longCleanAt() {
+        return target.state() instanceof TargetState.Away left
+                ? left.cleanSince().map(since -> since.plus(WORSE_AFTER))
+                : Optional.empty();
     }
 
     private boolean fewErrorsAfterOutage() {

@@ -464,6 +464,11 @@ record Target(Situation situation, RegionId region, CdnId cdn) {
         return situation.oneAnswer() ? "its share" : Shares.percent(bp);
     }
 
+    /** How the reason for users who stay begins. */
+    String keeps(int bp) {
+        return this + " keeps " + shareInWords(bp);
+    }
+
     /** Its recent probes, and its latency if that is too high. For reasons. */
     String healthInNumbers() {
         Evidence evidence = verdict().evidence();
