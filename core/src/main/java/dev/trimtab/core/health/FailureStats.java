@@ -284,15 +284,13 @@ final class FailureStats {
         }
         // During a brownout, short runs of failures are part of it. Without them it would seem to be over.
         boolean brownout = lasting.exceeds(Evidence.CLEAN_FLOOR, BROWNOUT_ALPHA);
-        // So is a lasting outage in a quorum of networks.
-        boolean regional = brownout
+        boolean downForQuorum = brownout
                 && networks.stream()
                                 .filter(network -> network.stayingDown.probes() > 0)
                                 .count()
                         > trim;
-        List<ProbeCounts> fresh = worstFirst(network -> regional
-                ? network.freshWithRuns.plus(network.stayingDown)
-                : brownout ? network.freshWithRuns : network.fresh);
+        List<ProbeCounts> fresh = worstFirst(network -> (brownout ? network.freshWithRuns : network.fresh)
+                .plus(downForQuorum ? network.stayingDown : ProbeCounts.NONE));
         return new Evidence(
                 last.counts(),
                 present.counts(),

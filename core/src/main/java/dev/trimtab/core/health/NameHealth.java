@@ -138,7 +138,7 @@ public final class NameHealth {
      * without one, the target may be the best there is.
      *
      * @param withOthers the evaluations of all targets with those agents; empty if there are none
-     * @param last the target's previous verdict
+     * @param last the target's previous verdict; it has more votes than {@code own} if those agents counted
      */
     private static TargetEvaluation ownOrAll(
             TargetEvaluation own, List<TargetEvaluation> withOthers, @Nullable Verdict last) {
@@ -148,7 +148,7 @@ public final class NameHealth {
                         last != null && last.votes().size() > own.votes().size();
                 boolean worse = all.state() == Verdict.State.UNHEALTHY
                         || (all.failsMostlyOutside(own, countedBefore)
-                                && withOthers.stream().anyMatch(TargetEvaluation::edgeWithFewErrors));
+                                && withOthers.stream().anyMatch(other -> other.replaces(all)));
                 return (worse && own.state() != Verdict.State.UNHEALTHY) || !own.known() ? all : own;
             }
         }

@@ -253,9 +253,13 @@ final class TargetEvaluation {
         return edge() && downOrPartlyFailing() && moreErrors;
     }
 
-    /** Whether it is an edge that works, or has at most a brownout. */
-    boolean edgeWithFewErrors() {
-        return edge() && state.usable() && evidence.window().ratio() < BROWNOUT_RATIO_MAX;
+    /** Whether it is an edge that has at most a brownout, and fails less than half as often as another target. */
+    boolean replaces(TargetEvaluation failing) {
+        double ratio = evidence.window().ratio();
+        return edge()
+                && state.usable()
+                && ratio < BROWNOUT_RATIO_MAX
+                && 2 * ratio < failing.evidence.window().ratio();
     }
 
     /** Whether more of the newest probes failed, over all networks, than a brownout explains. */

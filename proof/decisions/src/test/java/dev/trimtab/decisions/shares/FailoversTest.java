@@ -489,4 +489,19 @@ class FailoversTest {
                 end %s
                 """.formatted(faults.replace(';', '\n'), end))).containsOnlyKeys("b");
     }
+
+    @Test
+    void equal_errors_of_both_cdns_in_a_region_that_is_not_steered_move_nobody() {
+        assertThat(allShares("""
+                region default 50%
+                region de 50%
+                edge a weight=50
+                edge b weight=50
+                provider p rfc2136
+                1m fail a 45% de
+                1m fail b 45% de
+                seed 3
+                end 25m
+                """)).allMatch(shares -> shares.containsKey("a"));
+    }
 }
