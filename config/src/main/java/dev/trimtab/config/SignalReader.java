@@ -60,7 +60,7 @@ final class SignalReader {
                     "maxErrorRatio",
                     TextFormats.SHARE,
                     CdnSpec.Signals.MAX_ERROR_BP / 100 + "%",
-                    "with a higher error ratio, no users return to it"));
+                    "a higher error ratio normally stops returns"));
 
     private final Cursor root;
     private final DeclaredNames known;

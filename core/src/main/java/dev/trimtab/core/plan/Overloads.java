@@ -17,6 +17,9 @@ import java.util.stream.Stream;
  * end of a window or an approval.
  */
 record Overloads(Situation situation, CapacityLimits limits) {
+    /** From this part of an edge's load above its limit, a single answer may go to an origin. */
+    private static final double EXCESS_FOR_ORIGIN = 1.0 / 3;
+
     /** Targets above their limits give up as many users as they must, as far as others have room for them. */
     Plan relieve(Refused refused, Plan plan, Recovered recovered) {
         // Freeing a reserve is not urgent. Right after another change, it would only correct that one.
@@ -94,7 +97,7 @@ record Overloads(Situation situation, CapacityLimits limits) {
             for (RegionId region : limit.regions()) {
                 Target from = situation.target(region, limit.cdn());
                 Predicate<Target> worse = other -> (limit.allows(plan) && onlyForOverload(other))
-                        || !fewerErrors(from, limits.excess(limit, plan)).allows(other);
+                        || !worthMovingAll(from, limits.excess(limit, plan)).allows(other);
                 // A CDN that returns after a fault keeps to its steps while the others of its group have room.
                 Ranking to =
                         Overflow.insteadOf(from, full, recovered).lastInGroup((one, group) -> one.returnsAfterFault());
@@ -116,12 +119,19 @@ record Overloads(Situation situation, CapacityLimits limits) {
                 || SignalGate.holds(to).isPresent();
     }
 
-    /** Where a provider holds one answer, all users move. The destination's errors may then affect more of them than the overload. */
-    private Guard fewerErrors(Target from, double excess) {
-        return to -> SignalGate.errors(to)
-                .filter(any ->
-                        situation.oneAnswer() && SignalGate.errorRatio(to) > excess + SignalGate.errorRatio(from))
+    /**
+     * Where a provider holds one answer, all users move. The destination's errors may then affect more of them than the overload, and
+     * so may an origin that is in doubt.
+     */
+    private Guard worthMovingAll(Target from, double excess) {
+        Guard fewerErrors = to -> SignalGate.errors(to)
+                .filter(any -> SignalGate.errorRatio(to) > excess + SignalGate.errorRatio(from))
                 .map(errors -> errors + ", and all users would go there");
+        Guard origin = to -> Guard.when(
+                from.edge() && !to.edge() && !(excess >= EXCESS_FOR_ORIGIN && to.rested() && to.faultless()),
+                () -> "all users would go to " + to
+                        + ", which needs its hold-down, no errors, and a third of the load above the limit");
+        return fewerErrors.and(origin).unless(any -> !situation.oneAnswer());
     }
 
     /** Whether its own users exceed a limit, and neither a failover, a drain nor a pin decides about them. */
@@ -170,7 +180,7 @@ record Overloads(Situation situation, CapacityLimits limits) {
                 .findFirst()
                 .map(other -> to + " is full, too (" + other + ")");
         Guard guard = Overflow.guard(from, refused, recovered)
-                .and(fewerErrors(from, limits.excess(limit, situation.published())))
+                .and(worthMovingAll(from, limits.excess(limit, situation.published())))
                 .and(fullToo);
         // The reasons of the region name failing targets, drains, vetoes and gates already.
         Guard excluded = new Destinations(situation, from.region(), refused)::excluded;

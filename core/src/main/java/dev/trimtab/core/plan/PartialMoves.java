@@ -58,8 +58,18 @@ record PartialMoves(Situation situation, RegionId region, Planner.Refused refuse
     private Optional<Instant> pauseEnds(Target from) {
         return Target.lastPauseEnds(situation.allTargets().stream()
                 .filter(Target::reduced)
-                .filter(other ->
-                        !from.failsPartly() || (other.cdn().equals(from.cdn()) && !other.reducedForLatency())));
+                .filter(other -> !from.failsPartly()
+                        || (other.cdn().equals(from.cdn()) && !other.reducedForLatency() && !catchesUp(from, other))));
+    }
+
+    /** Whether a target with many errors was due when another region took its last step. A few lucky probes suffice to miss that. */
+    private boolean catchesUp(Target from, Target other) {
+        Instant due = from.state() instanceof TargetState.Eased own
+                ? own.steppedAt().plus(situation.failback().stepEvery())
+                : Instant.MIN;
+        return other.state() instanceof TargetState.Eased step
+                && !step.steppedAt().isBefore(due)
+                && anyAlternative(from, TargetComparison::large);
     }
 
     /**
@@ -88,22 +98,24 @@ record PartialMoves(Situation situation, RegionId region, Planner.Refused refuse
                 return Optional.of("it is only slow, and failback.mode holds the return to " + to);
             }
         }
-        if (from.slowEdge() && TargetComparison.failedMoreInWindow(to.verdict(), from.verdict())) {
-            return Optional.of("it is only slow, and " + to + " has more errors (" + to.healthInNumbers() + ")");
-        }
-        Evidence there = to.verdict().evidence();
-        boolean moreErrors = to.in()
-                && there.halfHour().ratio()
-                        > from.verdict().evidence().halfHour().ratio() + there.cleanLimit();
-        return moreErrors && preferredToErrors(from)
-                ? Optional.of("it is only slow, and " + to + " has failed more probes in the last 30 min")
+        return from.slowEdge() && failsMore(to, from)
+                ? Optional.of("it is only slow, and " + to + " has failed more probes lately")
                 : SignalGate.holdsMove(from, to);
+    }
+
+    /** Whether a target has more errors than a slow edge. Older errors count if they have brought users back to that edge. */
+    private boolean failsMore(Target to, Target slow) {
+        Evidence there = to.verdict().evidence();
+        boolean inHalfHour = to.in()
+                && there.halfHour().ratio()
+                        > slow.verdict().evidence().halfHour().ratio() + there.cleanLimit();
+        return TargetComparison.failedMoreInWindow(to.verdict(), slow.verdict())
+                || (inHalfHour && preferredToErrors(slow));
     }
 
     /** Whether a slow edge has taken users back while another one is reduced for errors. They must not go back and forth. */
     private boolean preferredToErrors(Target slow) {
-        return slow.slowEdge()
-                && slow.state() instanceof TargetState.Eased eased
+        return slow.state() instanceof TargetState.Eased eased
                 && slow.heldBp() > eased.capBp()
                 && targets()
                         .anyMatch(other -> other.reduced()
@@ -253,7 +265,7 @@ record PartialMoves(Situation situation, RegionId region, Planner.Refused refuse
     private int movedBp(Target from) {
         boolean failsAboveItsShare =
                 from.heldBp() > from.configuredBp() && !from.verdict().slowOnly();
-        Predicate<Target> carries = to -> to.returning()
+        Predicate<Target> carries = to -> (to.returning() && !(from.standby() && from.slowEdge()))
                 || (from.standby() && to.standsIn())
                 || (to.state() instanceof TargetState.Out && to.returns().asksFirst())
                 || (failsAboveItsShare && TargetComparison.likelyGain(from.verdict(), to.verdict()));
@@ -362,14 +374,18 @@ record PartialMoves(Situation situation, RegionId region, Planner.Refused refuse
         return suitable(from, to) && to.returns().mayRelieve(from);
     }
 
-    /** An origin takes only users with errors, and needs a weight for those of an edge, unless a failover has put them back on one that they had left. */
     private static boolean suitable(Target from, Target to) {
-        return !to.equals(from)
-                && to.usable()
-                && (to.edge()
-                        || (from.failsPartly()
-                                && !to.sorryPage()
-                                && (to.weight() > 0 || !from.edge() || (from.lastEdgeInOutage() && !from.rested()))));
+        return !to.equals(from) && to.usable() && (to.edge() || originMayRelieve(from, to));
+    }
+
+    /**
+     * An origin takes only users with errors. For those of an edge it needs a weight, unless a failover would prefer it: users have left
+     * that edge before, and all other edges are down.
+     */
+    private static boolean originMayRelieve(Target from, Target to) {
+        return from.failsPartly()
+                && !to.sorryPage()
+                && (to.weight() > 0 || !from.edge() || (!from.rested() && from.onlyEdgeLeft()));
     }
 
     private static Stream<Target> candidates(Target from) {

@@ -22,14 +22,22 @@ final class SignalGate {
         return errors(target).or(() -> missingValue(target));
     }
 
-    /** The same for a return, which goes on despite errors if the other targets' users get at least twice as many. */
-    static Optional<String> holdsReturn(Target target) {
-        double failingBp = target.others()
-                .mapToDouble(from -> from.heldBp() * failingPart(from))
-                .sum();
-        return errors(target)
-                .filter(any -> 2 * errorRatio(target) * (Shares.WHOLE - target.heldBp()) >= failingBp)
-                .or(() -> missingValue(target));
+    /**
+     * The same for a return. It goes on despite errors if signals show twice as many wherever its users may come from. Not with one
+     * answer: a single reading would move everybody.
+     */
+    static Optional<String> holdsReturn(Target to) {
+        return errors(to).filter(any -> !returnHalvesErrors(to)).or(() -> missingValue(to));
+    }
+
+    private static boolean returnHalvesErrors(Target to) {
+        return !to.situation().oneAnswer()
+                && to.others()
+                                .filter(from -> from.heldBp() > from.warmBp())
+                                .mapToDouble(SignalGate::errorRatio)
+                                .min()
+                                .orElse(0)
+                        > 2 * errorRatio(to);
     }
 
     private static Optional<String> missingValue(Target target) {

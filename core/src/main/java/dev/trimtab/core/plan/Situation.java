@@ -509,9 +509,9 @@ public record Situation(
         return target(region, cdn).failsWhereKnown();
     }
 
-    /** See {@link Target#lastEdgeInOutage}. */
-    public boolean onLastEdgeInOutage(RegionId region) {
-        return probed(region).anyMatch(edge -> edge.heldBp() > 0 && edge.lastEdgeInOutage());
+    /** See {@link Target#onlyEdgeLeft}. */
+    public boolean usersOnOnlyEdgeLeft(RegionId region) {
+        return probed(region).anyMatch(edge -> edge.heldBp() > 0 && edge.onlyEdgeLeft());
     }
 
     /** Whether a freeze holds this for the name. */

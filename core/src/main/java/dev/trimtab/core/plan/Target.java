@@ -206,7 +206,7 @@ record Target(Situation situation, RegionId region, CdnId cdn) {
     }
 
     /** Whether it is an edge, and all other edges are down, one with a weight among them. A failover may have had no better place for their users. */
-    boolean lastEdgeInOutage() {
+    boolean onlyEdgeLeft() {
         return edge()
                 && others().anyMatch(other -> other.edge() && other.weight() > 0)
                 && others().filter(Target::edge).allMatch(Target::unhealthy);

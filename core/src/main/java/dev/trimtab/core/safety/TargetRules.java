@@ -66,7 +66,7 @@ public final class TargetRules {
     /** Keeps the share of the last usable edge in a region. */
     public static final SafetyRule LIVE_EDGE = new SafetyRule(
             Intervention.Drain.LIVE_EDGE,
-            "a plan removing a region's last usable edge (except for single answers during outages), or a command sending a removed CDN's users to unusable targets (drains: also full ones)."
+            "a plan removing a region's last usable edge (a single answer may leave if all others are down), or a command sending a removed CDN's users to unusable targets (drains: also full ones)."
                     + " Also an unpublished pin giving more users to a target that has failed since: only its recovery or a new pin lifts this",
             "another healthy edge",
             TargetRules::liveEdge);
@@ -135,7 +135,7 @@ public final class TargetRules {
             String gates = input.situation().gates().entrySet().stream()
                     .filter(gate -> !gate.getValue().passable()
                             && input.name().target(gate.getKey()).isPresent())
-                    .map(gate -> "; " + gate.getKey() + " may fail only because its gate is not open")
+                    .map(gate -> "; the gate of " + gate.getKey() + " is not open, which may be why it fails")
                     .collect(Collectors.joining());
             return ALL_TARGETS_RED.holds("all " + targets
                     + " targets fail at the same time, so the origin or our own probes are suspect" + gates);
@@ -241,7 +241,7 @@ public final class TargetRules {
             // With one answer, no part of the users can stay on an edge that is too small or has errors.
             boolean mayLeave = input.move() != Move.OPERATOR
                     && input.situation().oneAnswer()
-                    && input.situation().onLastEdgeInOutage(region);
+                    && input.situation().usersOnOnlyEdgeLeft(region);
             if (before >= EDGES_MIN && after < EDGES_MIN && !mayLeave) {
                 return LIVE_EDGE.holds("region " + region + " would have " + after + " usable edges, has " + before
                         + ", needs " + EDGES_MIN);

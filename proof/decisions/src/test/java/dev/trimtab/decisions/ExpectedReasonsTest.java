@@ -21,7 +21,7 @@ class ExpectedReasonsTest {
                 1m gates refuse
                 2m fail a 100% *
                 end 4m
-                """).getLast()).contains("o may fail only because its gate is not open");
+                """).getLast()).contains("the gate of o is not open");
     }
 
     @Test

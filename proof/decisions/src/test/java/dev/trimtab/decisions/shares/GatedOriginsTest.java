@@ -8,6 +8,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** When the gate of an origin opens. */
@@ -145,16 +146,17 @@ class GatedOriginsTest {
                 """).gates()).hasSize(1);
     }
 
-    @Test
-    void the_one_answer_goes_on_from_an_overloaded_standby_once_the_gate_is_open() {
+    @ParameterizedTest
+    @CsvSource({"20%, o", "90%, b"})
+    void the_one_answer_goes_on_from_a_far_too_small_standby_once_the_gate_is_open(String capacity, String answer) {
         assertThat(lastShares("""
                 edge a weight=100
-                edge b capacity=20%
+                edge b capacity=%s
                 origin o gate
                 provider p rfc2136
-                1m fail a 100% *
+                1m fail a 100%% *
                 end 5m
-                """)).containsOnlyKeys("o");
+                """.formatted(capacity))).containsOnlyKeys(answer);
     }
 
     @Test

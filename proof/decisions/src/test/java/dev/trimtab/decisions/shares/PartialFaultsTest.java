@@ -3,8 +3,10 @@ package dev.trimtab.decisions.shares;
 import static dev.trimtab.decisions.shares.Runs.allShares;
 import static dev.trimtab.decisions.shares.Runs.lastShares;
 import static dev.trimtab.decisions.shares.Runs.lastSharesIn;
+import static dev.trimtab.decisions.shares.Runs.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.trimtab.decisions.run.Trace;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -359,5 +361,24 @@ class PartialFaultsTest {
                 seed 4
                 end 15m10s
                 """)).containsOnlyKeys("b");
+    }
+
+    @Test
+    void a_region_with_many_errors_catches_up_on_a_step_that_it_has_missed() {
+        assertThat(run("""
+                settings default networks=5
+                region default 60%
+                region de 40%
+                edge a weight=100
+                edge b
+                1m fail a 30% *
+                16m fail b 100% *
+                21m fail b 0% *
+                seed 1232
+                end 29m
+                """).shares())
+                .filteredOn(answer -> answer.t() > 1_260 && answer.bp().containsKey("b"))
+                .extracting(Trace.Answer::region)
+                .contains("default", "de");
     }
 }

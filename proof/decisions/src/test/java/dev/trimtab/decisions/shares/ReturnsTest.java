@@ -357,16 +357,17 @@ class ReturnsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"40%, 5000", "5%, 0"})
-    void users_return_to_reported_errors_only_from_twice_as_many(String errorsAtB, int returnedBp) {
+    @CsvSource({"10m signal b 40%, 5000", "10m signal b 5%, 0", "edge c weight=50;10m signal b 40%, 0"})
+    void users_return_to_reported_errors_only_from_twice_as_many(String others, int returnedBp) {
         assertThat(lastShares("""
                 edge a weight=50
                 edge b weight=50
                 1m fail a 100%% *
                 3m fail a 0%% *
                 3m signal a 3%%
-                10m signal b %s
+                %s
                 end 50m
-                """.formatted(errorsAtB)).getOrDefault("a", 0)).isEqualTo(returnedBp);
+                """.formatted(others.replace(';', '\n'))).getOrDefault("a", 0))
+                .isEqualTo(returnedBp);
     }
 }

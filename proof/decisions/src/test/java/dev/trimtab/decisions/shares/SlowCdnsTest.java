@@ -348,8 +348,7 @@ class SlowCdnsTest {
                 """);
 
         assertThat(trace.shares()).extracting(answer -> answer.bp().get("b")).endsWith(1_500, 2_500);
-        assertThat(trace.why())
-                .anyMatch(reason -> reason.text().contains("c has failed more probes in the last 30 min"));
+        assertThat(trace.why()).anyMatch(reason -> reason.text().contains("c has failed more probes lately"));
     }
 
     @Test

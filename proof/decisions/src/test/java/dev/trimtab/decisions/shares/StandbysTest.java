@@ -249,7 +249,7 @@ class StandbysTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"edge c, 21m, c", "3m fail a 0% *;4m slow a 170% *, 70m, a"})
+    @CsvSource({"edge c, 21m, c", "3m fail a 0% *;4m slow a 170% *, 80m, a"})
     void users_leave_a_slow_standby_for_a_far_faster_cdn(String more, String end, String faster) {
         assertThat(lastShares("""
                 edge a weight=100
