@@ -60,7 +60,7 @@ final class SignalReader {
                     "maxErrorRatio",
                     TextFormats.SHARE,
                     CdnSpec.Signals.MAX_ERROR_BP / 100 + "%",
-                    "a higher error ratio normally stops returns"));
+                    "with a higher error ratio, no users return to it"));
 
     private final Cursor root;
     private final DeclaredNames known;

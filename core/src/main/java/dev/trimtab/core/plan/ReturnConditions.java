@@ -164,7 +164,7 @@ final class ReturnConditions {
 
     /** Why users who can wait do not go there, although the verdict would allow it. */
     Optional<String> doubt() {
-        return networkFault().or(() -> SignalGate.holdsReturn(target));
+        return networkFault().or(() -> SignalGate.holds(target));
     }
 
     Optional<String> networkFault() {

@@ -19,28 +19,6 @@ final class SignalGate {
 
     /** Why the CDN gets no more users; empty when it may. */
     static Optional<String> holds(Target target) {
-        return errors(target).or(() -> missingValue(target));
-    }
-
-    /**
-     * The same for a return. It goes on despite errors if signals show twice as many wherever its users may come from. Not with one
-     * answer: a single reading would move everybody.
-     */
-    static Optional<String> holdsReturn(Target to) {
-        return errors(to).filter(any -> !returnHalvesErrors(to)).or(() -> missingValue(to));
-    }
-
-    private static boolean returnHalvesErrors(Target to) {
-        return !to.situation().oneAnswer()
-                && to.others()
-                                .filter(from -> from.heldBp() > from.warmBp())
-                                .mapToDouble(SignalGate::errorRatio)
-                                .min()
-                                .orElse(0)
-                        > 2 * errorRatio(to);
-    }
-
-    private static Optional<String> missingValue(Target target) {
         Situation situation = target.situation();
         if (situation.signals().readings().isEmpty()) {
             return Optional.empty();
@@ -58,7 +36,7 @@ final class SignalGate {
                 .targets(target.region())
                 .filter(other -> other.spec().kind() == CdnKind.ORIGIN && !other.equals(target))
                 .flatMap(origin -> Stream.concat(unknown(origin, Measure.REQUESTS), unknown(origin, Measure.DEMAND)));
-        return Stream.concat(own, ofOrigins).findFirst();
+        return errors(target).or(() -> Stream.concat(own, ofOrigins).findFirst());
     }
 
     /** Whether its limit in requests per second cannot be applied, because the signal of the demand has no value. */

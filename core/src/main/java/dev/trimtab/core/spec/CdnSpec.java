@@ -100,7 +100,7 @@ public record CdnSpec(
     /**
      * The signals of a CDN.
      *
-     * @param maxErrorBp a higher error ratio normally stops returns
+     * @param maxErrorBp with a higher error ratio, no users return to it
      */
     public record Signals(Map<Measure, SignalSpec> byMeasure, int maxErrorBp) {
         /** The limit while the configuration sets none: healthy sites stay well below it. */

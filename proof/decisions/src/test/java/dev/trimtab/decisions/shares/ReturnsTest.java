@@ -355,19 +355,4 @@ class ReturnsTest {
                 .extracting(shares -> shares.get("b"))
                 .endsWith(100, 1_100, 1_500, 3_000, 6_000, 7_500);
     }
-
-    @ParameterizedTest
-    @CsvSource({"10m signal b 40%, 5000", "10m signal b 5%, 0", "edge c weight=50;10m signal b 40%, 0"})
-    void users_return_to_reported_errors_only_from_twice_as_many(String others, int returnedBp) {
-        assertThat(lastShares("""
-                edge a weight=50
-                edge b weight=50
-                1m fail a 100%% *
-                3m fail a 0%% *
-                3m signal a 3%%
-                %s
-                end 50m
-                """.formatted(others.replace(';', '\n'))).getOrDefault("a", 0))
-                .isEqualTo(returnedBp);
-    }
 }
