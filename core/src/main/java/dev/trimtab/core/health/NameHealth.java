@@ -7,7 +7,6 @@ import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.name.TargetId;
 import dev.trimtab.core.spec.NameSpec;
 import dev.trimtab.core.spec.Spec;
-import dev.trimtab.core.spec.TargetSpec;
 import dev.trimtab.core.spec.VantageSpec;
 import dev.trimtab.core.spec.Voters;
 import java.time.Instant;
@@ -19,8 +18,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.BiPredicate;
+import java.util.function.Function;
 import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.IntStream;
 
 /** The verdicts of one name and the baselines of its targets. Immutable. */
 public final class NameHealth {
@@ -96,20 +96,17 @@ public final class NameHealth {
             SortedMap<CdnId, Baseline> known = baselines.getOrDefault(region, Collections.emptySortedMap());
             BiFunction<CdnId, List<CheckView>, TargetEvaluation> evaluate = (cdn, checks) ->
                     new TargetEvaluation(spec.cdn(cdn), name, checks, known.getOrDefault(cdn, Baseline.INITIAL), now);
+            Function<List<CheckView>, List<TargetEvaluation>> evaluateAll = checks -> name.targets().stream()
+                    .map(target -> evaluate.apply(target.cdn(), checksOf(target.cdn(), checks)))
+                    .toList();
             SortedMap<CdnId, Verdict> before = verdicts.getOrDefault(region, Collections.emptySortedMap());
+            List<TargetEvaluation> evaluations = voting.size() > own.size()
+                    ? ownOrAll(evaluateAll.apply(own), evaluateAll.apply(voting), before)
+                    : evaluateAll.apply(own);
             TreeMap<CdnId, Baseline> learned = new TreeMap<>();
-            List<TargetEvaluation> evaluations = new ArrayList<>(name.targets().size());
-            List<TargetEvaluation> withOthers = voting.size() > own.size()
-                    ? name.targets().stream()
-                            .map(target -> evaluate.apply(target.cdn(), checksOf(target.cdn(), voting)))
-                            .toList()
-                    : List.of();
-            for (TargetSpec target : name.targets()) {
-                CdnId cdn = target.cdn();
+            for (TargetEvaluation evaluation : evaluations) {
+                CdnId cdn = evaluation.cdn();
                 Baseline baseline = known.getOrDefault(cdn, Baseline.INITIAL);
-                TargetEvaluation evaluation =
-                        ownOrAll(evaluate.apply(cdn, checksOf(cdn, own)), withOthers, before.get(cdn));
-                evaluations.add(evaluation);
                 learned.put(cdn, baseline.next(evaluation, evaluatedAt, now));
             }
             nextBaselines.put(region, ImmutableMaps.sorted(learned));
@@ -132,27 +129,14 @@ public final class NameHealth {
         return all.stream().filter(check -> vantages.test(check.vantage())).toList();
     }
 
-    /**
-     * Agents of other regions can complete a quorum or show an outage. Otherwise they cannot overrule the region's own agents, because
-     * most users may be near those. Many errors in other regions count only beside an edge that fails far less:
-     * without one, the target may be the best there is.
-     *
-     * @param withOthers the evaluations of all targets with those agents; empty if there are none
-     * @param last the target's previous verdict; it has more votes than {@code own} if those agents counted
-     */
-    private static TargetEvaluation ownOrAll(
-            TargetEvaluation own, List<TargetEvaluation> withOthers, @Nullable Verdict last) {
-        for (TargetEvaluation all : withOthers) {
-            if (all.cdn().equals(own.cdn())) {
-                boolean countedBefore =
-                        last != null && last.votes().size() > own.votes().size();
-                boolean worse = all.state() == Verdict.State.UNHEALTHY
-                        || (all.failsMostlyOutside(own, countedBefore)
-                                && withOthers.stream().anyMatch(other -> other.replaces(all)));
-                return (worse && own.state() != Verdict.State.UNHEALTHY) || !own.known() ? all : own;
-            }
-        }
-        return own;
+    private static List<TargetEvaluation> ownOrAll(
+            List<TargetEvaluation> own, List<TargetEvaluation> all, SortedMap<CdnId, Verdict> before) {
+        List<OwnAndAllAgents> targets = IntStream.range(0, own.size())
+                .mapToObj(i -> new OwnAndAllAgents(own.get(i), all.get(i)))
+                .toList();
+        return targets.stream()
+                .map(target -> target.deciding(targets, before.get(target.own().cdn())))
+                .toList();
     }
 
     private static List<CheckView> checksOf(CdnId cdn, List<CheckView> all) {

@@ -41,7 +41,7 @@ import java.util.function.Supplier;
  */
 final class TargetEvaluation {
     /** A brownout fails at most this part of the requests. A higher ratio is an outage. */
-    private static final double BROWNOUT_RATIO_MAX = 0.25;
+    static final double BROWNOUT_RATIO_MAX = 0.25;
 
     /**
      * Probability, per test, of calling a brownout an outage. With six networks, a brownout of one request in five
@@ -223,7 +223,7 @@ final class TargetEvaluation {
         }
         for (Map.Entry<ProbeId, BitSet> entry : failing.entrySet()) {
             int networks = entry.getValue().cardinality();
-            boolean shared = networks >= quorum.networks() && networks * 2 >= quorumResult.reporting();
+            boolean shared = quorumAndHalf(networks);
             if (shared && networks == quorumResult.reporting()) {
                 return true;
             }
@@ -238,28 +238,25 @@ final class TargetEvaluation {
         return false;
     }
 
-    /**
-     * Whether it is an edge whose errors lie mostly with the agents that another evaluation lacks. At first they must exceed a
-     * brownout, and affect half of the networks. After that they count until the fault is over, so that chance does not change the verdict.
-     */
-    boolean failsMostlyOutside(TargetEvaluation ofFewerAgents, boolean countedBefore) {
-        Evidence fewer = ofFewerAgents.evidence;
-        boolean moreErrors = countedBefore
-                ? evidence.window().ratio() > fewer.window().ratio()
-                : evidence.failingNetworks().size() * 2 >= quorumResult.reporting()
-                        && evidence.present().ratio()
-                                > Math.max(
-                                        BROWNOUT_RATIO_MAX, 2 * fewer.present().ratio());
-        return edge() && downOrPartlyFailing() && moreErrors;
+    /** Whether so many networks are a quorum, and half of those that report. */
+    boolean quorumAndHalf(int networks) {
+        return networks >= quorum.networks() && networks * 2 >= quorumResult.reporting();
     }
 
-    /** Whether it is an edge that has at most a brownout, and fails less than half as often as another target. */
-    boolean replaces(TargetEvaluation failing) {
-        double ratio = evidence.window().ratio();
-        return edge()
-                && state.usable()
-                && ratio < BROWNOUT_RATIO_MAX
-                && 2 * ratio < failing.evidence.window().ratio();
+    /**
+     * Whether a check fails all its newest probes in half of the networks. The state is then at least DEGRADED. It need not stay
+     * UNHEALTHY: for users of a dead CDN, this one is still better.
+     */
+    boolean downInHalfOfNetworks() {
+        BitSet networks = new BitSet();
+        for (CheckView one : counted) {
+            if (one.kind().userPath()
+                    && one.checkState().state() == HealthState.UNHEALTHY
+                    && one.checkState().newest(NEWEST_MAX).failed() == NEWEST_MAX) {
+                networks.set(one.network());
+            }
+        }
+        return known() && quorumAndHalf(networks.cardinality());
     }
 
     /** Whether more of the newest probes failed, over all networks, than a brownout explains. */

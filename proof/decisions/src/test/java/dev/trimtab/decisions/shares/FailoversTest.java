@@ -504,4 +504,19 @@ class FailoversTest {
                 end 25m
                 """)).allMatch(shares -> shares.containsKey("a"));
     }
+
+    @Test
+    void errors_in_a_region_that_is_not_steered_move_nobody_to_errors_in_default() {
+        assertThat(lastShares("""
+                region de 5%
+                region default 95%
+                provider p rfc2136
+                edge a weight=70
+                edge b weight=30
+                5m fail a 70% de
+                1m fail b 12% default
+                seed 1
+                end 15m
+                """)).containsOnlyKeys("a");
+    }
 }
