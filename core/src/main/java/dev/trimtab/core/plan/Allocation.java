@@ -213,6 +213,9 @@ final class Allocation {
      * cold cache would use up its room for a few.
      */
     List<Users> warmestFirst(List<Users> all) {
+        if (situation.oneAnswer()) {
+            return all.stream().map(this::sparingOrigin).toList();
+        }
         List<Users> best = all;
         for (CapacityLimits.Limit origin : limits.ofOrigins()) {
             List<Users> sorted =
@@ -223,6 +226,19 @@ final class Allocation {
             }
         }
         return best;
+    }
+
+    /** With one answer, misses stop no failover. But if they would overload the origin, a working edge with fewer comes first. */
+    private Users sparingOrigin(Users users) {
+        Predicate<Target> fits = to -> limits.roomForAll(to, CapacityLimits.Use.NORMAL);
+        boolean tooCold = users.to().best().stream()
+                .anyMatch(to -> to.edge() && limits.roomForAll(to, CapacityLimits.Use.DIRECT) && !fits.test(to));
+        return tooCold
+                ? users.preferring(to -> to.availableEdge()
+                        && !to.showsErrors()
+                        && SignalGate.errorRatio(to) < TargetComparison.MANY
+                        && fits.test(to))
+                : users;
     }
 
     private static Users byMisses(Users users, CapacityLimits.Limit origin) {

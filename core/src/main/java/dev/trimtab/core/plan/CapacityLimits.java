@@ -392,6 +392,11 @@ public final class CapacityLimits {
         return limits.stream().anyMatch(limit -> limit.cost(one) > 0 && limit.cost(other) > 0);
     }
 
+    /** Whether a target has a limit that several regions share. */
+    boolean regionsShare(Target target) {
+        return of(target).stream().anyMatch(limit -> limit.regions().size() > 1);
+    }
+
     /** Whether two regions share any limit. */
     boolean anySharedBy(RegionId one, RegionId other) {
         return limits.stream().anyMatch(limit -> limit.regions().containsAll(List.of(one, other)));
@@ -465,10 +470,10 @@ public final class CapacityLimits {
         return exceeded.stream().mapToDouble(limit -> excess(limit, plan)).sum();
     }
 
-    /** Whether a target can serve all users of its region, and keep its reserve. */
-    boolean roomForAll(Target to) {
+    /** Whether a target can serve all users of its region. */
+    boolean roomForAll(Target to, Use use) {
         Plan now = situation.published();
-        return fit(now, now.with(to.region(), Shares.inProportion(Map.of(to.cdn(), 1L))), Use.LASTING)
+        return fit(now, now.with(to.region(), Shares.inProportion(Map.of(to.cdn(), 1L))), use)
                         .part()
                 == 1;
     }

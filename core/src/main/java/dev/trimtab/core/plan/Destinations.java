@@ -134,8 +134,7 @@ record Destinations(Situation situation, RegionId region, Planner.Refused refuse
     /** Whether regions share its capacity, and that is too small for all users who must leave their targets. */
     private boolean regionsCompeteFor(Target edge) {
         CapacityLimits limits = situation.limits();
-        return limits.of(edge).stream().anyMatch(limit -> limit.regions().size() > 1)
-                && !limits.roomFor(Target::leaving, edge);
+        return limits.regionsShare(edge) && !limits.roomFor(Target::leaving, edge);
     }
 
     /** Whatever its own rank is, a target comes after the edges that are far better. */

@@ -148,7 +148,7 @@ record GoalShares(Situation situation, Plan plan, boolean limited, boolean enoug
                         .anyMatch(other -> other.edge()
                                 && other.weight() > 0
                                 && other.returns().mayGrow()
-                                && situation.limits().roomForAll(other));
+                                && situation.limits().roomForAll(other, CapacityLimits.Use.LASTING));
     }
 
     /** Whether its verdict is HEALTHY, but its recent errors keep the hold-down from beginning. */

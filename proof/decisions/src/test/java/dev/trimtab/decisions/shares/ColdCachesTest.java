@@ -297,4 +297,17 @@ class ColdCachesTest {
                 end 43m
                 """)).doesNotContainKey("a");
     }
+
+    @Test
+    void the_one_answer_goes_to_the_standby_whose_misses_the_origin_can_carry() {
+        assertThat(lastShares("""
+                provider p rfc2136
+                edge a weight=100 warm=95% cold=0%
+                edge s warm=95% cold=0%
+                edge z warm=95% cold=70%
+                origin o capacity=40%
+                1m fail a 100% *
+                end 10m
+                """)).containsOnlyKeys("z");
+    }
 }
