@@ -127,10 +127,14 @@ record Overloads(Situation situation, CapacityLimits limits) {
         Guard fewerErrors = to -> SignalGate.errors(to)
                 .filter(any -> SignalGate.errorRatio(to) > excess + SignalGate.errorRatio(from))
                 .map(errors -> errors + ", and all users would go there");
-        Guard origin = to -> Guard.when(
-                from.edge() && !to.edge() && !(excess >= EXCESS_FOR_ORIGIN && to.rested() && to.faultless()),
-                () -> "all users would go to " + to
-                        + ", which needs its hold-down, no errors, and a third of the load above the limit");
+        Guard smallOverload = to -> Guard.when(
+                excess < EXCESS_FOR_ORIGIN,
+                () -> "all users would go to the origin " + to
+                        + ", and less than a third of the load is above the limit");
+        Guard inDoubt = to -> Guard.when(
+                !to.rested() || !to.faultless(),
+                () -> "all users would go to the origin " + to + ", which is slow, has errors or is in its hold-down");
+        Guard origin = smallOverload.and(inDoubt).unless(to -> to.edge() || !from.edge());
         return fewerErrors.and(origin).unless(any -> !situation.oneAnswer());
     }
 

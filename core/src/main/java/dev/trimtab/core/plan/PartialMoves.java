@@ -5,6 +5,7 @@ import dev.trimtab.core.health.Verdict;
 import dev.trimtab.core.intervention.Intervention;
 import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.name.Shares;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.Optional;
@@ -21,6 +22,9 @@ record PartialMoves(Situation situation, RegionId region, Planner.Refused refuse
      * move in three writes instead of five.
      */
     private static final int STEP_TIMES = 2;
+
+    /** For so long, a region may follow the step of another one. Its step restarts the pause of all regions. */
+    private static final Duration CATCH_UP = Duration.ofMinutes(1);
 
     @Override
     public Optional<Departure> from(Target from) {
@@ -69,6 +73,7 @@ record PartialMoves(Situation situation, RegionId region, Planner.Refused refuse
                 : Instant.MIN;
         return other.state() instanceof TargetState.Eased step
                 && !step.steppedAt().isBefore(due)
+                && !situation.reached(step.steppedAt().plus(CATCH_UP))
                 && anyAlternative(from, TargetComparison::large);
     }
 
@@ -90,17 +95,23 @@ record PartialMoves(Situation situation, RegionId region, Planner.Refused refuse
 
     /** Why users do not go to a target that looks better. */
     private Optional<String> doubt(Target from, Target to) {
-        if (from.slowEdge() && !to.in() && !to.reducedForLatency()) {
-            if (situation.frozen(Intervention.Freeze.Scope.RETURNS)) {
-                return Optional.of("it is only slow, and a freeze holds the return to " + to);
-            }
-            if (to.returns().heldAfterFault()) {
-                return Optional.of("it is only slow, and failback.mode holds the return to " + to);
-            }
+        Optional<String> notWorthIt = from.slowEdge() ? notForLatency(from, to) : Optional.empty();
+        return notWorthIt.map(why -> "it is only slow, and " + why).or(() -> SignalGate.holdsMove(from, to));
+    }
+
+    /** Why a target takes no users who only get slow answers. */
+    private Optional<String> notForLatency(Target from, Target to) {
+        boolean returns = !to.in() && !to.reducedForLatency();
+        if (returns && situation.frozen(Intervention.Freeze.Scope.RETURNS)) {
+            return Optional.of("a freeze holds the return to " + to);
         }
-        return from.slowEdge() && failsMore(to, from)
-                ? Optional.of("it is only slow, and " + to + " has failed more probes lately")
-                : SignalGate.holdsMove(from, to);
+        if (returns && to.returns().heldAfterFault()) {
+            return Optional.of("failback.mode holds the return to " + to);
+        }
+        if (from.standby() && to.standby() && situation.limits().regionsShare(to)) {
+            return Optional.of("other regions may need the room of the standby " + to);
+        }
+        return Guard.when(failsMore(to, from), () -> to + " has failed more probes lately");
     }
 
     /** Whether a target has more errors than a slow edge. Older errors count if they have brought users back to that edge. */
@@ -379,13 +390,12 @@ record PartialMoves(Situation situation, RegionId region, Planner.Refused refuse
     }
 
     /**
-     * An origin takes only users with errors. For those of an edge it needs a weight, unless a failover would prefer it: users have left
-     * that edge before, and all other edges are down.
+     * An origin takes only users with errors. For those of an edge it needs a weight, unless only its closed gate made a failover choose
+     * that edge: users had left it, and all other edges are down.
      */
     private static boolean originMayRelieve(Target from, Target to) {
-        return from.failsPartly()
-                && !to.sorryPage()
-                && (to.weight() > 0 || !from.edge() || (!from.rested() && from.onlyEdgeLeft()));
+        boolean gateOpenedLate = to.spec().gated() && to.rested() && !from.rested() && from.onlyEdgeLeft();
+        return from.failsPartly() && !to.sorryPage() && (to.weight() > 0 || !from.edge() || gateOpenedLate);
     }
 
     private static Stream<Target> candidates(Target from) {

@@ -2,8 +2,10 @@ package dev.trimtab.decisions.shares;
 
 import static dev.trimtab.decisions.shares.Runs.allShares;
 import static dev.trimtab.decisions.shares.Runs.lastShares;
+import static dev.trimtab.decisions.shares.Runs.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.trimtab.decisions.run.Trace;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -272,5 +274,24 @@ class StandbysTest {
                 2m fail a 100% *
                 end 15m
                 """)).containsOnlyKeys("c");
+    }
+
+    @Test
+    void users_of_a_slow_standby_leave_shared_room_to_users_with_errors() {
+        assertThat(run("""
+                region de 30%
+                region us 30%
+                region default 40%
+                edge a weight=100
+                edge s
+                edge t capacity=50%
+                1m fail a 100% *
+                10m slow s 500% us,default
+                40m fail s 18% de
+                end 50m
+                """).shares())
+                .filteredOn(answer -> answer.bp().containsKey("t"))
+                .extracting(Trace.Answer::region)
+                .containsOnly("de");
     }
 }
