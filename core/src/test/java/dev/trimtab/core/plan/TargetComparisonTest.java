@@ -206,6 +206,14 @@ class TargetComparisonTest {
         assertThat(TargetComparison.gains(slow(2, 200), slow(1, 100))).isTrue();
     }
 
+    @Test
+    void a_fast_target_with_errors_is_no_gain_over_a_slow_one() {
+        ProbeCounts errors = new ProbeCounts(30, 5);
+
+        assertThat(TargetComparison.gains(slow(2, 200), verdict(errors, errors, errors, 1, 100)))
+                .isFalse();
+    }
+
     /** With 5 % of loss in both directions, about one probe in four waits for a packet that is sent again. */
     @Test
     @Tag("slow")
