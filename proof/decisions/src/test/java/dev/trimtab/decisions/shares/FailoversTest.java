@@ -513,10 +513,10 @@ class FailoversTest {
                 provider p rfc2136
                 edge a weight=70
                 edge b weight=30
-                5m fail a 70% de
+                1m fail a 70% de
                 1m fail b 12% default
                 seed 1
-                end 15m
+                end 30m
                 """)).containsOnlyKeys("a");
     }
 }
