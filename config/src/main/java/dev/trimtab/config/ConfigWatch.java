@@ -177,10 +177,16 @@ public final class ConfigWatch implements AutoCloseable {
         }
     }
 
+    /**
+     * Also notes a file that was replaced just now. Otherwise the next replacement could get the inode that was noted before, and the
+     * next start would take it for an edit in place.
+     */
     @Override
     public synchronized void close() {
         if (polling != null) {
             polling.cancel(false);
         }
+        readIfChanged();
+        note();
     }
 }

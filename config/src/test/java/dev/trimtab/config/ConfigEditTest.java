@@ -254,6 +254,29 @@ final class ConfigEditTest {
     }
 
     @Test
+    void replacements_just_before_and_after_a_stop_are_no_edit_in_place() throws IOException {
+        Files.writeString(file, FIVE);
+        Running running = new Running();
+        Path firstInode = Files.createLink(folder.resolve("first"), file);
+        replace(FIVE + "# Changed.\n");
+        running.watch.close();
+        // As ext4 does by itself, give the next file the inode that has just become free.
+        Files.move(Files.writeString(firstInode, half()), file, StandardCopyOption.ATOMIC_MOVE);
+
+        assertThat(new Running().names()).isEqualTo(2);
+    }
+
+    @Test
+    void an_edit_in_place_just_before_a_stop_waits() throws IOException {
+        Files.writeString(file, FIVE);
+        Running running = new Running();
+        Files.writeString(file, half());
+        running.watch.close();
+
+        assertThat(new Running().names()).isEqualTo(5);
+    }
+
+    @Test
     void a_link_that_kubernetes_swaps_is_taken_at_once() throws IOException {
         Files.writeString(Files.createDirectories(folder.resolve("..1")).resolve("trimtab.yaml"), FIVE);
         Files.writeString(Files.createDirectories(folder.resolve("..2")).resolve("trimtab.yaml"), half());
