@@ -129,7 +129,8 @@ DECIDE = "$$(bin/find-jdk)/bin/java" @bin/jvm-options -Xms2g -Xmx2g -XX:MarkSwee
   -cp "$$(cat proof/bench/target/classpath):proof/bench/target/classes" dev.trimtab.bench.DecideMain
 
 bench-decide: ## measure time and heap of the control loop with up to 100 000 names and 30 agents (4 minutes); NAMES=n AGENTS=n selects one size
-	@$(MVN) -q -pl proof/bench -am package -DskipTests
+	@# Without tests and static analysis, which take longer than the measurement. `make check` compiles everything again.
+	@script/build package -DskipTests -Dtests.notCompiled=true -Dcyclonedx.skip=true -Pno-analysis -pl proof/bench -am
 	@$(DECIDE) $(or $(NAMES),10000) $(or $(AGENTS),9) $(BENCH)
 	@# Then ten times the agents, and ten times the names.
 	@$(if $(NAMES)$(AGENTS)$(BENCH),,for size in "10000 3" "10000 30" "100000 30"; do $(DECIDE) $$size allNamesPlanned oneFailureNew; done)
