@@ -53,7 +53,7 @@ record Quorum(Verdict.State state, int reporting, int agreeing, Supplier<String>
                     () -> reporting + (reporting == 1 ? " network has" : " networks have") + " a result, "
                             + quorum.reporting() + " needed for a quorum");
         }
-        if (unhealthy >= quorum.networks() && atLeastHalf(unhealthy, reporting)) {
+        if (quorumAndHalf(unhealthy, reporting, quorum)) {
             return new Quorum(
                     Verdict.State.UNHEALTHY,
                     reporting,
@@ -78,8 +78,9 @@ record Quorum(Verdict.State state, int reporting, int agreeing, Supplier<String>
                         + quorum.networks() + " must agree for a quorum");
     }
 
-    private static boolean atLeastHalf(int networks, int reporting) {
-        return networks * 2 >= reporting;
+    /** Whether so many networks are a quorum, and half of those that report. */
+    static boolean quorumAndHalf(int networks, int reporting, QuorumSpec quorum) {
+        return networks >= quorum.networks() && networks * 2 >= reporting;
     }
 
     /** The failure class that most votes have; the first of equals. */

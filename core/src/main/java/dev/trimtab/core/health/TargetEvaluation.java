@@ -238,9 +238,8 @@ final class TargetEvaluation {
         return false;
     }
 
-    /** Whether so many networks are a quorum, and half of those that report. */
     boolean quorumAndHalf(int networks) {
-        return networks >= quorum.networks() && networks * 2 >= quorumResult.reporting();
+        return Quorum.quorumAndHalf(networks, quorumResult.reporting(), quorum);
     }
 
     /**

@@ -214,7 +214,9 @@ final class Allocation {
      */
     List<Users> warmestFirst(List<Users> all) {
         if (situation.oneAnswer()) {
-            return all.stream().map(this::sparingOrigin).toList();
+            return limits.ofOrigins().isEmpty()
+                    ? all
+                    : all.stream().map(this::sparingOrigin).toList();
         }
         List<Users> best = all;
         for (CapacityLimits.Limit origin : limits.ofOrigins()) {

@@ -139,37 +139,62 @@ record Overloads(Situation situation, CapacityLimits limits) {
     }
 
     /** Whether its own users exceed a limit, and neither a failover, a drain nor a pin decides about them. */
-    boolean overloaded(Target full, CapacityLimits.Limit limit) {
+    private boolean overloaded(Target full, CapacityLimits.Limit limit) {
         return limit.direct(situation.published()) > limit.limitBp() + CapacityLimits.ROUNDING_BP
                 && full.heldBp() > 0
                 && !full.leaving()
                 && !situation.pinned(full.region());
     }
 
+    /** A target whose users count for an exceeded limit. */
+    private record Full(Target target, CapacityLimits.Limit limit) {}
+
+    private Stream<Full> targetsOf(List<CapacityLimits.Limit> exceeded) {
+        return exceeded.stream()
+                .flatMap(limit ->
+                        limit.regions().stream().map(region -> new Full(situation.target(region, limit.cdn()), limit)));
+    }
+
+    /** Notes the limits of targets that are overloaded, or lose users in the next plan. */
+    void noteLimits(List<CapacityLimits.Limit> exceeded, Plan next, String remark, BiConsumer<RegionId, String> notes) {
+        targetsOf(exceeded)
+                .filter(full -> overloaded(full.target, full.limit) || full.target.shareIn(next) < full.target.heldBp())
+                .forEach(full -> notes.accept(
+                        full.target.region(),
+                        full.target
+                                + (full.limit.allows(situation.published())
+                                        ? " is near its limit: "
+                                        : " has more users than it can serve: ")
+                                + full.limit
+                                + remark));
+    }
+
     /** Notes why users stay on overloaded targets: the limits that the other targets reach, and the guards that hold them. */
-    void noteWhyKept(Refused refused, Recovered recovered, BiConsumer<RegionId, String> notes) {
-        Plan plan = situation.published();
-        List<CapacityLimits.Limit> exceeded = limits.exceeded(plan);
-        if (exceeded.isEmpty()) {
+    void noteWhyKept(
+            List<CapacityLimits.Limit> exceeded,
+            Refused refused,
+            Recovered recovered,
+            BiConsumer<RegionId, String> notes) {
+        List<Full> overloaded = targetsOf(exceeded)
+                .filter(full -> overloaded(full.target, full.limit))
+                .toList();
+        if (overloaded.isEmpty()) {
             return;
         }
+        Plan plan = situation.published();
         Allocation allocation = new Allocation(situation, limits.and(refused.shortening()), plan);
         List<Target> withoutRoom = allocation.move(overflow(refused.withFull(exceeded), plan, recovered, 0)).stream()
                 .filter(Users::mayMove)
                 .map(Users::source)
                 .toList();
-        for (CapacityLimits.Limit limit : exceeded) {
-            for (RegionId region : limit.regions()) {
-                Target from = situation.target(region, limit.cdn());
-                if (overloaded(from, limit)) {
-                    Optional<String> room = Guard.when(
-                            withoutRoom.contains(from),
-                            () -> "no other target has capacity for it (" + allocation.fullIn(region) + ")");
-                    Stream.concat(room.stream(), holds(from, limit, exceeded, refused, recovered).stream())
-                            .reduce((one, other) -> one + "; " + other)
-                            .ifPresent(why -> notes.accept(region, from.keeps(from.heldBp()) + ": " + why));
-                }
-            }
+        for (Full full : overloaded) {
+            Target from = full.target;
+            Optional<String> room = Guard.when(
+                    withoutRoom.contains(from),
+                    () -> "no other target has capacity for it (" + allocation.fullIn(from.region()) + ")");
+            Stream.concat(room.stream(), holds(from, full.limit, exceeded, refused, recovered).stream())
+                    .reduce((one, other) -> one + "; " + other)
+                    .ifPresent(why -> notes.accept(from.region(), from.keeps(from.heldBp()) + ": " + why));
         }
     }
 

@@ -111,11 +111,11 @@ record PartialMoves(Situation situation, RegionId region, Planner.Refused refuse
         if (from.standby() && to.standby() && situation.limits().regionsShare(to)) {
             return Optional.of("other regions may need the room of the standby " + to);
         }
-        return Guard.when(failsMore(to, from), () -> to + " has failed more probes lately");
+        return Guard.when(hasMoreErrorsThanSlowEdge(to, from), () -> to + " has failed more probes lately");
     }
 
-    /** Whether a target has more errors than a slow edge. Older errors count if they have brought users back to that edge. */
-    private boolean failsMore(Target to, Target slow) {
+    /** Older errors count if they have brought users back to that edge. */
+    private boolean hasMoreErrorsThanSlowEdge(Target to, Target slow) {
         Evidence there = to.verdict().evidence();
         boolean inHalfHour = to.in()
                 && there.halfHour().ratio()

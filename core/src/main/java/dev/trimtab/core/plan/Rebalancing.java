@@ -96,9 +96,9 @@ record Rebalancing(Situation situation, CapacityLimits limits, Goals goals, BiCo
         boolean asks = !worthAWrite.test(allowed) && worthAWrite.test(offered);
         Plan plan = asks ? offered : allowed;
         noteCaps(caps, plan);
-        noteFullTargets(exceeded, plan, asks);
+        overloads().noteLimits(exceeded, plan, asks ? Goals.ASKS_FIRST : "", notes);
         if (!worthAWrite.test(plan)) {
-            overloads().noteWhyKept(refused, manual ? Recovered.IF_APPROVED : Recovered.ALLOWED, notes);
+            overloads().noteWhyKept(exceeded, refused, manual ? Recovered.IF_APPROVED : Recovered.ALLOWED, notes);
             return warming(refused, plan);
         }
         Optional<Instant> nextPart =
@@ -115,25 +115,6 @@ record Rebalancing(Situation situation, CapacityLimits limits, Goals goals, BiCo
 
     private Overloads overloads() {
         return new Overloads(situation, limits);
-    }
-
-    private void noteFullTargets(List<CapacityLimits.Limit> exceeded, Plan plan, boolean asks) {
-        Plan same = situation.published();
-        for (CapacityLimits.Limit limit : exceeded) {
-            for (RegionId region : limit.regions()) {
-                Target full = situation.target(region, limit.cdn());
-                if (overloads().overloaded(full, limit) || full.shareIn(plan) < full.heldBp()) {
-                    notes.accept(
-                            region,
-                            limit.cdn()
-                                    + (limit.allows(same)
-                                            ? " is near its limit: "
-                                            : " has more users than it can serve: ")
-                                    + limit
-                                    + (asks ? Goals.ASKS_FIRST : ""));
-                }
-            }
-        }
     }
 
     /** While a target is away, its state would otherwise be the only reason for a move between the others. */
