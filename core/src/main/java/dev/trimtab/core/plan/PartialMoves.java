@@ -4,10 +4,10 @@ import dev.trimtab.core.health.Evidence;
 import dev.trimtab.core.health.Verdict;
 import dev.trimtab.core.intervention.Intervention;
 import dev.trimtab.core.name.RegionId;
-import dev.trimtab.core.name.Shares;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
@@ -30,7 +30,7 @@ record PartialMoves(Situation situation, RegionId region, Planner.Refused refuse
     public Optional<Departure> from(Target from) {
         return relief(from).flatMap(due -> {
             Optional<String> pause = pauseEnds(from)
-                    .filter(any -> due.stays().isEmpty())
+                    .filter(any -> due.stays().isEmpty() && !allLeaveManyErrors(due.users()))
                     .map(end ->
                             from + " gives up no users" + PlanReasons.until(end) + " (pause between partial moves)");
             return pause.isEmpty()
@@ -64,6 +64,20 @@ record PartialMoves(Situation situation, RegionId region, Planner.Refused refuse
                 .filter(Target::reduced)
                 .filter(other -> !from.failsPartly()
                         || (other.cdn().equals(from.cdn()) && !other.reducedForLatency() && !catchesUp(from, other))));
+    }
+
+    /** Whether one write can take all users off a target that fails far more than their destination. A pause would save no write then. */
+    private boolean allLeaveManyErrors(Users users) {
+        Target from = users.source();
+        return users.bp() == from.heldBp()
+                && users.to().best().stream().allMatch(to -> TargetComparison.large(from.verdict(), to.verdict()))
+                && new Allocation(
+                                situation,
+                                withStepsInHoldDown(
+                                        situation, situation.limits().andRulesOnShares()),
+                                situation.published())
+                        .move(List.of(users))
+                        .isEmpty();
     }
 
     /** Whether a target with many errors was due when another region took its last step. A few lucky probes suffice to miss that. */
@@ -261,7 +275,7 @@ record PartialMoves(Situation situation, RegionId region, Planner.Refused refuse
         boolean large = anyAlternative(from, TargetComparison::large);
         int held = from.heldBp();
         if (!inSteps(from, large)) {
-            return large ? 0 : failsWithoutReturn(from) ? afterStepBp(from) : held;
+            return large || failsWithoutReturn(from) ? 0 : held;
         }
         int configured = from.configuredBp();
         int step = Math.max(situation.failback().stepMaxBp(), STEP_TIMES * movedBp(from));
@@ -294,20 +308,14 @@ record PartialMoves(Situation situation, RegionId region, Planner.Refused refuse
     }
 
     /**
-     * The share of a target without weight after its next step. A standby, or a single answer, needs only one. An origin loses users
-     * slowly, because the misses of cold caches would add to its errors.
+     * Without a weight, a target loses users in steps if it is a slow standby, or has some errors and they go to a CDN that is returning.
+     * An origin with some errors always does, because the misses of cold caches would add to them.
      */
-    private int afterStepBp(Target from) {
-        int step = Math.max(situation.failback().stepMaxBp(), STEP_TIMES * (Shares.WHOLE - from.heldBp()));
-        return from.edge() || situation.oneAnswer() ? 0 : Math.max(0, from.heldBp() - step);
-    }
-
-    /** A standby loses users in steps if it is slow, or has some errors and they go to a CDN that is returning. */
     private boolean inSteps(Target from, boolean large) {
         return !situation.oneAnswer()
                 && (from.weight() > 0
                         || (from.slowEdge() && from.standsIn())
-                        || (from.edge() && from.failsPartly() && !large && !failsWithoutReturn(from)));
+                        || (from.failsPartly() && !large && !(from.edge() && failsWithoutReturn(from))));
     }
 
     /**

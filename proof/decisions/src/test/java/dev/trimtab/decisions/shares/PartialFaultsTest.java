@@ -381,4 +381,31 @@ class PartialFaultsTest {
                 .extracting(Trace.Answer::region)
                 .contains("default", "de");
     }
+
+    @Test
+    void errors_of_the_origin_enlarge_the_steps_of_a_return() {
+        assertThat(lastShares("""
+                edge a weight=100
+                origin o
+                1m fail a 100% *
+                3m fail a 0% *
+                6m fail o 18% *
+                end 30m
+                """)).containsOnlyKeys("a");
+    }
+
+    @Test
+    void a_small_step_does_not_delay_the_last_users_of_an_origin_with_many_errors() {
+        assertThat(lastShares("""
+                edge a weight=100
+                origin o
+                1m fail a 100% *
+                6m42s fail a 0% *
+                17m30s fail a 15% *
+                21m19s fail o 35% *
+                24m25s fail a 0% *
+                seed 290
+                end 32m
+                """)).containsOnlyKeys("a");
+    }
 }
