@@ -80,7 +80,11 @@ record Quorum(Verdict.State state, int reporting, int agreeing, Supplier<String>
 
     /** Whether so many networks are a quorum, and half of those that report. */
     static boolean quorumAndHalf(int networks, int reporting, QuorumSpec quorum) {
-        return networks >= quorum.networks() && networks * 2 >= reporting;
+        return networks >= quorum.networks() && atLeastHalf(networks, reporting);
+    }
+
+    private static boolean atLeastHalf(int networks, int reporting) {
+        return networks * 2 >= reporting;
     }
 
     /** The failure class that most votes have; the first of equals. */
