@@ -336,20 +336,15 @@ record PartialMoves(Situation situation, RegionId region, Planner.Refused refuse
 
     /** Whether a partial move helps. Requires a quorum for DEGRADED: the newest probes alone may come from one network. */
     private boolean gains(Target from) {
-        return from.is(Verdict.State.DEGRADED) && candidates(from).anyMatch(certainlyBetterThan(from)::allows);
+        return from.is(Verdict.State.DEGRADED)
+                && from.others().filter(to -> suitable(from, to)).anyMatch(certainlyBetterThan(from)::allows);
     }
 
     private static Guard certainlyBetterThan(Target from) {
-        return to -> {
-            ReturnConditions returns = to.returns();
-            if (returns.mayRelieve(from) && TargetComparison.gains(from.verdict(), to.verdict())) {
-                return Optional.empty();
-            }
-            return Optional.of(
-                    returns.mayRelieve(from) || returns.workedLately()
-                            ? TargetComparison.whyNoGain(from.verdict(), to.verdict())
-                            : returns.untilWorkedLately());
-        };
+        Guard ready = to -> Guard.when(!to.returns().workedLongEnoughFor(from), to.returns()::untilWorkedLately);
+        return ready.and(to -> Guard.when(
+                !to.returns().mayRelieve(from) || !TargetComparison.gains(from.verdict(), to.verdict()),
+                () -> TargetComparison.whyNoGain(from.verdict(), to.verdict())));
     }
 
     /** Why a target that fails partly keeps all of its users; empty if some should leave, because their departure has the reason then. */
@@ -358,8 +353,11 @@ record PartialMoves(Situation situation, RegionId region, Planner.Refused refuse
             return Optional.empty();
         }
         if (!gains(from)) {
-            return certainlyBetterThan(from)
-                    .reasonsAgainst(candidates(from))
+            Guard failsToo = to -> Guard.when(
+                    !to.usable(),
+                    () -> to + " has errors, too, probably from its origin (" + to.healthInNumbers() + ")");
+            return failsToo.and(certainlyBetterThan(from))
+                    .reasonsAgainst(from.others().filter(to -> suitable(from, to) || to.is(Verdict.State.ORIGIN_FAULT)))
                     .or(() -> Optional.of("no other CDN, and no origin with a weight, is known to work"));
         }
         if (reducedBp(from) < from.heldBp()) {
@@ -404,9 +402,5 @@ record PartialMoves(Situation situation, RegionId region, Planner.Refused refuse
     private static boolean originMayRelieve(Target from, Target to) {
         boolean gateOpenedLate = to.spec().gated() && to.rested() && !from.rested() && from.onlyEdgeLeft();
         return from.failsPartly() && !to.sorryPage() && (to.weight() > 0 || !from.edge() || gateOpenedLate);
-    }
-
-    private static Stream<Target> candidates(Target from) {
-        return from.others().filter(to -> suitable(from, to));
     }
 }

@@ -367,32 +367,47 @@ final class ReturnConditions {
 
     /**
      * Whether the CDN may take users of one that fails partly. Before its hold-down is over, it must fail less, and have
-     * {@link #workedLately} or been usable for a hold-down. A CDN with a few errors never completes one. Nor does a slow one, so it may also
-     * relieve a far slower one.
+     * {@link #workedLongEnoughFor} them. A slow CDN never completes a hold-down, so it may also relieve a far slower one.
      */
     boolean mayRelieve(Target from) {
         Verdict verdict = target.verdict();
-        Duration holdDown = target.remembered().relapses().holdDown(failback, situation.now());
-        boolean justReduced = target.state() instanceof TargetState.Eased eased
-                && !(target.ending() && clean())
-                && !TargetComparison.failsFarMore(from.verdict(), verdict)
-                && !situation.reached(eased.steppedAt().plus(holdDown));
+        return pastHoldDown()
+                || (workedLongEnoughFor(from) && TargetComparison.likelyGain(from.verdict(), verdict))
+                || (target.slowEdge()
+                        && from.verdict().slowOnly()
+                        && longUsable(from)
+                        && !justReduced(from)
+                        && TargetComparison.gains(from.verdict(), verdict));
+    }
+
+    /** A CDN with a few errors never completes a hold-down, so it suffices that it has been usable for as long. */
+    boolean workedLongEnoughFor(Target from) {
+        return pastHoldDown() || longUsable(from) || workedLately();
+    }
+
+    private boolean longUsable(Target from) {
+        Verdict verdict = target.verdict();
         boolean workedBeforeGap = target.remembered()
                 .slowness()
                 .filter(slow -> slow.beforeGapIn(verdict))
                 .isPresent();
-        boolean longUsable = (target.slowWithoutErrors() || !justReduced)
+        return (target.slowWithoutErrors() || !justReduced(from))
                 && situation.reached(
                         workedBeforeGap
                                 ? probedEnoughAfter(verdict.sameUseSince())
-                                : verdict.sameUseSince().plus(holdDown));
-        return pastHoldDown()
-                || ((longUsable || workedLately()) && TargetComparison.likelyGain(from.verdict(), verdict))
-                || (longUsable
-                        && !justReduced
-                        && target.slowEdge()
-                        && from.verdict().slowOnly()
-                        && TargetComparison.gains(from.verdict(), verdict));
+                                : verdict.sameUseSince().plus(holdDown()));
+    }
+
+    /** Whether users left it within a hold-down, and the other target does not fail far more. */
+    private boolean justReduced(Target other) {
+        return target.state() instanceof TargetState.Eased eased
+                && !(target.ending() && clean())
+                && !TargetComparison.failsFarMore(other.verdict(), target.verdict())
+                && !situation.reached(eased.steppedAt().plus(holdDown()));
+    }
+
+    private Duration holdDown() {
+        return target.remembered().relapses().holdDown(failback, situation.now());
     }
 
     /**
@@ -528,10 +543,10 @@ final class ReturnConditions {
                     : target.remembered().afterFault() ? " has completed its hold-down" : " gets its users in steps";
             return Optional.of(target + due + waiting(waitsFor()));
         }
-        return Optional.of(away + holdDown(left) + waiting(waitForWindow()));
+        return Optional.of(away + untilHoldDownEnds(left) + waiting(waitForWindow()));
     }
 
-    private String holdDown(TargetState.Away left) {
+    private String untilHoldDownEnds(TargetState.Away left) {
         return left.returnsAt()
                 .flatMap(situation::pending)
                 .map(end -> until(end) + " (hold-down)")

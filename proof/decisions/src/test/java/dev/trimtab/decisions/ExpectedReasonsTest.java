@@ -428,6 +428,33 @@ class ExpectedReasonsTest {
     }
 
     @Test
+    void a_cdn_that_has_worked_long_enough_is_not_said_to_need_more_time() {
+        assertThat(reasons("""
+                edge a weight=50
+                edge b weight=50
+                1m fail a 25% *
+                30m fail a 5% *
+                30m fail b 18% *
+                end 42m
+                """).getLast())
+                .contains("b is degraded and keeps 89 %: a is not proven to fail half as often");
+    }
+
+    @Test
+    void a_partial_fault_names_the_cdn_that_shares_the_errors_of_the_origin() {
+        assertThat(reasons("""
+                edge a weight=100
+                origin o
+                1m fail a 100% *
+                10m fail a 5% *
+                12m fail o 15% *
+                seed 3
+                end 20m
+                """).getLast())
+                .contains("o is degraded and keeps 100 %: a has errors, too, probably from its origin");
+    }
+
+    @Test
     void a_sorry_page_says_how_many_probes_must_fail() {
         assertThat(reasons("""
                 edge a weight=50
