@@ -47,7 +47,7 @@ public enum Sentence {
     PIN("a pin keeps them there"),
     RULE("a safety rule keeps them there"),
     CAPACITY("the CDNs that work are full"),
-    NO_QUORUM("too few networks report on other CDNs"),
+    NO_QUORUM("too few networks agree on other CDNs"),
     NO_LEADER("no controller leads"),
     PROVIDER("the DNS provider still answers the old records"),
     NO_PROVEN_DESTINATION("no other CDN is proven to work"),
