@@ -89,8 +89,8 @@ final class ReferencePage {
             and `trimtab status` say what would be removed, also after a restart. To apply the edit, run `trimtab config accept`.
             Each controller reads its own file, so confirm the edit at each one.
 
-            Trimtab recognises replacements by their new inode. Briefly removing the file counts as editing in place. Replacing it twice
-            while Trimtab is stopped may, too.
+            Trimtab recognises replacements by their new inode. A briefly removed file counts as edited in place. So may one
+            replaced twice while Trimtab was stopped.
 
             With `TRIMTAB_CONFIG_FROM=api`, the configuration is in the store, and the file is only used for the first start.
             `trimtab config apply` stores a numbered revision, which all controllers apply within seconds. It may only name secrets
