@@ -30,7 +30,7 @@ record PartialMoves(Situation situation, RegionId region, Planner.Refused refuse
     public Optional<Departure> from(Target from) {
         return relief(from).flatMap(due -> {
             Optional<String> pause = pauseEnds(from)
-                    .filter(any -> due.stays().isEmpty() && !allLeaveManyErrors(due.users()))
+                    .filter(any -> due.stays().isEmpty() && !skipsPause(due.users()))
                     .map(end ->
                             from + " gives up no users" + PlanReasons.until(end) + " (pause between partial moves)");
             return pause.isEmpty()
@@ -66,18 +66,23 @@ record PartialMoves(Situation situation, RegionId region, Planner.Refused refuse
                         || (other.cdn().equals(from.cdn()) && !other.reducedForLatency() && !catchesUp(from, other))));
     }
 
-    /** Whether one write can take all users off a target that fails far more than their destination. A pause would save no write then. */
-    private boolean allLeaveManyErrors(Users users) {
+    /**
+     * Whether the errors of an origin have proved large since its last step. Its users then leave at once, as far as they fit. They still
+     * wait for a CDN in its hold-down, because the pause is what tests that one, and if only a few would fit.
+     */
+    private boolean skipsPause(Users users) {
         Target from = users.source();
-        return users.bp() == from.heldBp()
-                && users.to().best().stream().allMatch(to -> TargetComparison.large(from.verdict(), to.verdict()))
-                && new Allocation(
-                                situation,
-                                withStepsInHoldDown(
-                                        situation, situation.limits().andRulesOnShares()),
-                                situation.published())
-                        .move(List.of(users))
-                        .isEmpty();
+        Predicate<Target> proven =
+                to -> !(to.state() instanceof TargetState.Out) && TargetComparison.large(from.verdict(), to.verdict());
+        if (from.edge()
+                || users.bp() < from.heldBp()
+                || !users.to().best().stream().allMatch(proven)) {
+            return false;
+        }
+        CapacityLimits limits =
+                withStepsInHoldDown(situation, situation.limits().andRulesOnShares());
+        int stayBp = Users.sum(new Allocation(situation, limits, situation.published()).move(List.of(users)));
+        return stayBp == 0 || users.bp() - stayBp >= situation.failback().stepMaxBp();
     }
 
     /** Whether a target with many errors was due when another region took its last step. A few lucky probes suffice to miss that. */
@@ -128,7 +133,7 @@ record PartialMoves(Situation situation, RegionId region, Planner.Refused refuse
         return Guard.when(hasMoreErrorsThanSlowEdge(to, from), () -> to + " has failed more probes lately");
     }
 
-    /** Older errors count if they have brought users back to that edge. */
+    /** Whether a target has more errors than a slow edge. Older errors count if they have brought users back to the slow one. */
     private boolean hasMoreErrorsThanSlowEdge(Target to, Target slow) {
         Evidence there = to.verdict().evidence();
         boolean inHalfHour = to.in()
@@ -308,14 +313,15 @@ record PartialMoves(Situation situation, RegionId region, Planner.Refused refuse
     }
 
     /**
-     * Without a weight, a target loses users in steps if it is a slow standby, or has some errors and they go to a CDN that is returning.
-     * An origin with some errors always does, because the misses of cold caches would add to them.
+     * Whether users leave in steps. With some errors, those of a standby do so only for a CDN that is returning. Those of an origin
+     * do so for any, because the misses of cold caches would add to its errors.
      */
     private boolean inSteps(Target from, boolean large) {
+        boolean someErrors = from.failsPartly() && !large;
         return !situation.oneAnswer()
                 && (from.weight() > 0
                         || (from.slowEdge() && from.standsIn())
-                        || (from.failsPartly() && !large && !(from.edge() && failsWithoutReturn(from))));
+                        || (someErrors && (!from.edge() || !failsWithoutReturn(from))));
     }
 
     /**
@@ -357,7 +363,7 @@ record PartialMoves(Situation situation, RegionId region, Planner.Refused refuse
                     !to.usable(),
                     () -> to + " has errors, too, probably from its origin (" + to.healthInNumbers() + ")");
             return failsToo.and(certainlyBetterThan(from))
-                    .reasonsAgainst(from.others().filter(to -> suitable(from, to) || to.is(Verdict.State.ORIGIN_FAULT)))
+                    .reasonsAgainst(from.others().filter(to -> suitable(from, to) || sharesOriginErrors(to)))
                     .or(() -> Optional.of("no other CDN, and no origin with a weight, is known to work"));
         }
         if (reducedBp(from) < from.heldBp()) {
@@ -370,6 +376,12 @@ record PartialMoves(Situation situation, RegionId region, Planner.Refused refuse
                 anyAlternative(from, TargetComparison::large)
                         ? "its last users leave only if it is unhealthy"
                         : "these users leave only if it fails 20 points more than another target");
+    }
+
+    /** A dead CDN has the verdict ORIGIN_FAULT, too, as soon as the origin has errors. */
+    private static boolean sharesOriginErrors(Target edge) {
+        return edge.is(Verdict.State.ORIGIN_FAULT)
+                && edge.verdict().evidence().window().ratio() < TargetComparison.MANY;
     }
 
     /**

@@ -367,7 +367,7 @@ final class ReturnConditions {
 
     /**
      * Whether the CDN may take users of one that fails partly. Before its hold-down is over, it must fail less, and have
-     * {@link #workedLongEnoughFor} them. A slow CDN never completes a hold-down, so it may also relieve a far slower one.
+     * worked long enough. A slow CDN never completes a hold-down, so it may also relieve a far slower one.
      */
     boolean mayRelieve(Target from) {
         Verdict verdict = target.verdict();
@@ -380,7 +380,7 @@ final class ReturnConditions {
                         && TargetComparison.gains(from.verdict(), verdict));
     }
 
-    /** A CDN with a few errors never completes a hold-down, so it suffices that it has been usable for as long. */
+    /** Whether it has completed its hold-down, or worked lately. One with a few errors does neither, so being usable for as long suffices. */
     boolean workedLongEnoughFor(Target from) {
         return pastHoldDown() || longUsable(from) || workedLately();
     }

@@ -455,6 +455,19 @@ class ExpectedReasonsTest {
     }
 
     @Test
+    void a_dead_cdn_is_not_said_to_share_the_errors_of_the_origin() {
+        assertThat(reasons("""
+                edge a weight=100
+                origin o
+                1m fail a 100% *
+                10m fail o 35% *
+                end 20m
+                """).toString())
+                .contains("o is degraded and keeps 100 %: no other CDN")
+                .doesNotContain("has errors, too");
+    }
+
+    @Test
     void a_sorry_page_says_how_many_probes_must_fail() {
         assertThat(reasons("""
                 edge a weight=50

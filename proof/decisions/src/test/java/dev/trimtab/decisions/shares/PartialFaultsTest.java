@@ -408,4 +408,46 @@ class PartialFaultsTest {
                 end 32m
                 """)).containsOnlyKeys("a");
     }
+
+    @Test
+    void a_small_step_does_not_delay_the_users_of_an_origin_who_fit_on_a_limited_cdn() {
+        assertThat(lastShares("""
+                settings default networks=5
+                edge a weight=100 capacity=80%
+                origin o
+                1m fail a 100% *
+                3m fail a 0% *
+                15m fail o 35% *
+                end 18m
+                """)).containsEntry("a", 8_000);
+    }
+
+    @Test
+    void users_of_an_origin_keep_the_pause_between_steps_to_a_cdn_in_its_hold_down() {
+        assertThat(lastShares("""
+                edge a weight=100
+                origin o
+                1m fail a 100% *
+                2m fail a 3% *
+                3m fail o 40% *
+                seed 2
+                end 10m
+                """)).containsEntry("a", 1_000);
+    }
+
+    @Test
+    void a_relapsed_cdn_gets_all_users_of_a_failing_standby_only_after_a_pause() {
+        assertThat(lastShares("""
+                settings default networks=5
+                edge a weight=100
+                edge s
+                1m fail a 100% *
+                2m fail a 0% *
+                3m fail s 35% *
+                11m fail a 100% *
+                12m fail a 0% *
+                seed 2
+                end 20m
+                """)).containsEntry("a", 1_000);
+    }
 }
