@@ -86,11 +86,6 @@ public record Evidence(
                 present.failed() == 0 ? present.probes() : 0);
     }
 
-    /** Whether the last 30 minutes contain an outage, or a fault that has ended. */
-    public boolean faultInHalfHour() {
-        return trimmed.probes() < halfHour.probes();
-    }
-
     Evidence withLatencyFactor(double factor) {
         return new Evidence(
                 last,

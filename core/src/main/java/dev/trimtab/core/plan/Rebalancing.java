@@ -2,7 +2,6 @@ package dev.trimtab.core.plan;
 
 import static dev.trimtab.core.plan.PlanReasons.until;
 
-import dev.trimtab.core.health.Verdict;
 import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.name.Shares;
 import dev.trimtab.core.observe.LoadSignals;
@@ -166,16 +165,7 @@ record Rebalancing(Situation situation, CapacityLimits limits, Goals goals, BiCo
         return pauseAfterReturn(to)
                 .map(end -> "the pause after a step of a return lasts" + until(end))
                 .or(() -> pauseAfterFailover(to)
-                        .map(end -> "it has failed in another region, so its room stays free" + until(end)))
-                .or(() -> pauseAfterOutage(to).map(end -> "it has just recovered, and must keep working" + until(end)));
-    }
-
-    /** A target has no hold-down if its users stayed through an outage: during a freeze, or because all targets failed. */
-    private Optional<Instant> pauseAfterOutage(Target to) {
-        Verdict verdict = to.verdict();
-        return verdict.evidence().faultInHalfHour() && !situation.anyStandsIn(to.region())
-                ? situation.pending(verdict.sameUseSince().plus(ReturnConditions.WORSE_AFTER))
-                : Optional.empty();
+                        .map(end -> "it has failed in another region, so its room stays free" + until(end)));
     }
 
     /** What the last step of a return left over waits like another step, if the CDN has recovered only recently. */

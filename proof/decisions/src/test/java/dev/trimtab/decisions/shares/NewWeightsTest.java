@@ -7,8 +7,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Map;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** What new weights wait for, and what they do not wait for. */
 class NewWeightsTest {
@@ -105,33 +103,6 @@ class NewWeightsTest {
                 40m drain d a de until 41m
                 42m weight b 150
                 end 43m
-                """)).containsEntry("b", 7_500);
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"1m freeze f everything until 10m", "2m fail a 100% *\n9m fail a 0% *"})
-    void they_wait_five_minutes_after_an_outage_through_which_users_stayed(String whyTheyStayed) {
-        String text = """
-                edge a weight=50
-                edge b weight=50
-                %s
-                2m fail b 100%% *
-                9m fail b 0%% *
-                10m30s weight b 150
-                """.formatted(whyTheyStayed);
-
-        assertThat(lastShares(text + "end 14m")).containsEntry("b", 5_000);
-        assertThat(lastShares(text + "end 15m")).containsEntry("b", 7_500);
-    }
-
-    @Test
-    void they_do_not_wait_five_minutes_after_a_restart() {
-        assertThat(lastShares("""
-                edge a weight=50
-                edge b weight=50
-                5m restart
-                7m weight b 150
-                end 8m
                 """)).containsEntry("b", 7_500);
     }
 }
