@@ -67,22 +67,24 @@ record PartialMoves(Situation situation, RegionId region, Planner.Refused refuse
     }
 
     /**
-     * Whether the errors of an origin have proved large since its last step. Its users then leave at once, as far as they fit. They still
-     * wait for a CDN in its hold-down, because the pause is what tests that one, and if only a few would fit.
+     * Whether all users of an origin with large errors leave at once, as far as they fit. A small move is not worth the extra write.
+     * And no target in its hold-down may gain any: the pause is what tests it.
      */
     private boolean skipsPause(Users users) {
         Target from = users.source();
-        Predicate<Target> proven =
-                to -> !(to.state() instanceof TargetState.Out) && TargetComparison.large(from.verdict(), to.verdict());
-        if (from.edge()
-                || users.bp() < from.heldBp()
-                || !users.to().best().stream().allMatch(proven)) {
+        if (from.edge() || users.bp() < from.heldBp()) {
             return false;
         }
         CapacityLimits limits =
                 withStepsInHoldDown(situation, situation.limits().andRulesOnShares());
-        int stayBp = Users.sum(new Allocation(situation, limits, situation.published()).move(List.of(users)));
-        return stayBp == 0 || users.bp() - stayBp >= situation.failback().stepMaxBp();
+        Allocation trial = new Allocation(situation, limits, situation.published());
+        int movesBp = users.bp() - Users.sum(trial.move(List.of(users)));
+        Plan after = trial.plan();
+        return movesBp >= Math.min(users.bp(), situation.failback().stepMaxBp())
+                && from.others()
+                        .filter(to -> to.shareIn(after) > to.heldBp())
+                        .allMatch(to -> !(to.state() instanceof TargetState.Out)
+                                && TargetComparison.large(from.verdict(), to.verdict()));
     }
 
     /** Whether a target with many errors was due when another region took its last step. A few lucky probes suffice to miss that. */
@@ -378,7 +380,7 @@ record PartialMoves(Situation situation, RegionId region, Planner.Refused refuse
                         : "these users leave only if it fails 20 points more than another target");
     }
 
-    /** A dead CDN has the verdict ORIGIN_FAULT, too, as soon as the origin has errors. */
+    /** Whether the origin probably causes its errors. The verdict alone does not tell: a dead CDN gets it, too, once the origin has errors. */
     private static boolean sharesOriginErrors(Target edge) {
         return edge.is(Verdict.State.ORIGIN_FAULT)
                 && edge.verdict().evidence().window().ratio() < TargetComparison.MANY;

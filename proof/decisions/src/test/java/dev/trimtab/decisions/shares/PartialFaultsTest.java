@@ -450,4 +450,21 @@ class PartialFaultsTest {
                 end 20m
                 """)).containsEntry("a", 1_000);
     }
+
+    @Test
+    void a_full_cdn_does_not_lift_the_pause_for_another_one_in_its_hold_down() {
+        assertThat(lastShares("""
+                settings default networks=5
+                edge a weight=50 capacity=20%
+                edge b weight=50
+                origin o
+                1m fail a 100% *
+                1m fail b 100% *
+                3m fail a 0% *
+                11m fail b 0% *
+                15m fail o 35% *
+                seed 2
+                end 20m
+                """)).containsEntry("b", 1_000);
+    }
 }
