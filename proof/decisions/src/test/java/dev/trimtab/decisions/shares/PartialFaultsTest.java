@@ -464,7 +464,7 @@ class PartialFaultsTest {
                 11m fail b 0% *
                 15m fail o 35% *
                 seed 2
-                end 20m
+                end 23m
                 """)).containsEntry("b", 1_000);
     }
 }
