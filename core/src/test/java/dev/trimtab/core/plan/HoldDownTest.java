@@ -198,7 +198,7 @@ class HoldDownTest {
     }
 
     @Test
-    void users_leave_a_degraded_origin_in_steps_with_pauses() {
+    void users_leave_a_degraded_origin_in_growing_steps_with_pauses() {
         originCarries(Shares.WHOLE);
         bench.says(B, State.UNHEALTHY, 1);
         bench.round();
@@ -208,12 +208,14 @@ class HoldDownTest {
         bench.says(ORIGIN, State.DEGRADED, 0.2);
         bench.after(Duration.ofMinutes(6));
         int moves = bench.moves.size();
-        int share = bench.share(A);
-        assertThat(share).isBetween(100, 1_100);
+        assertThat(bench.share(A)).isEqualTo(1_000);
 
-        bench.after(Duration.ofMinutes(4));
-        assertThat(bench.moves).hasSizeLessThanOrEqualTo(moves + 1);
-        assertThat(bench.share(A)).isLessThanOrEqualTo(share + 1_000);
+        bench.after(Duration.ofMinutes(3));
+        assertThat(bench.moves).hasSize(moves);
+
+        bench.after(Duration.ofMinutes(1));
+        assertThat(bench.moves).hasSize(moves + 1);
+        assertThat(bench.share(A)).isEqualTo(3_000);
     }
 
     @Test
