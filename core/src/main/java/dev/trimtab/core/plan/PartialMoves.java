@@ -67,8 +67,8 @@ record PartialMoves(Situation situation, RegionId region, Planner.Refused refuse
     }
 
     /**
-     * Whether all users of an origin with large errors leave at once, as far as they fit. A small move is not worth the extra write.
-     * And no target in its hold-down may gain any: the pause is what tests it.
+     * Whether users leave an origin without the pause, because it fails far more than their destinations. They still wait if only a few
+     * of them fit, or if a target in its hold-down would gain users: the pause shows whether that target can serve its last step.
      */
     private boolean skipsPause(Users users) {
         Target from = users.source();
@@ -315,8 +315,8 @@ record PartialMoves(Situation situation, RegionId region, Planner.Refused refuse
     }
 
     /**
-     * Whether users leave in steps. With some errors, those of a standby do so only for a CDN that is returning. Those of an origin
-     * do so for any, because the misses of cold caches would add to its errors.
+     * Whether users leave in steps. A standby with some errors loses them in steps only if a CDN is returning. An origin with some errors
+     * needs no such CDN: if all users left at once, the misses of cold caches would add to its errors.
      */
     private boolean inSteps(Target from, boolean large) {
         boolean someErrors = from.failsPartly() && !large;
