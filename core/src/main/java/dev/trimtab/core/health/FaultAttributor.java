@@ -138,9 +138,13 @@ final class FaultAttributor {
         return onlyCacheMissesFail();
     }
 
-    /** Whether the origin cannot be the only cause of an edge's errors, because another edge has far fewer. */
+    /**
+     * Whether the origin cannot be the only cause of an edge's errors, because another edge has far fewer. An edge that has served
+     * nothing in the whole window is compared with the origin, too.
+     */
     private boolean hasOwnFault(TargetEvaluation edge) {
-        return hasOwnOutage(edge) || edges.stream().anyMatch(other -> failsFarMore(edge, other));
+        List<TargetEvaluation> others = edge.evidence().window().nearlyAllFailed() ? all : edges;
+        return hasOwnOutage(edge) || others.stream().anyMatch(other -> other.known() && failsFarMore(edge, other));
     }
 
     /**

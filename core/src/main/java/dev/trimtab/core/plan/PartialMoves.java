@@ -365,7 +365,7 @@ record PartialMoves(Situation situation, RegionId region, Planner.Refused refuse
                     !to.usable(),
                     () -> to + " has errors, too, probably from its origin (" + to.healthInNumbers() + ")");
             return failsToo.and(certainlyBetterThan(from))
-                    .reasonsAgainst(from.others().filter(to -> suitable(from, to) || sharesOriginErrors(to)))
+                    .reasonsAgainst(from.others().filter(to -> suitable(from, to) || to.is(Verdict.State.ORIGIN_FAULT)))
                     .or(() -> Optional.of("no other CDN, and no origin with a weight, is known to work"));
         }
         if (reducedBp(from) < from.heldBp()) {
@@ -378,12 +378,6 @@ record PartialMoves(Situation situation, RegionId region, Planner.Refused refuse
                 anyAlternative(from, TargetComparison::large)
                         ? "its last users leave only if it is unhealthy"
                         : "these users leave only if it fails 20 points more than another target");
-    }
-
-    /** Whether the origin probably causes its errors. The verdict alone does not tell: a dead CDN gets it, too, once the origin has errors. */
-    private static boolean sharesOriginErrors(Target edge) {
-        return edge.is(Verdict.State.ORIGIN_FAULT)
-                && edge.verdict().evidence().window().ratio() < TargetComparison.MANY;
     }
 
     /**

@@ -213,4 +213,17 @@ class NoGoodTargetTest {
                 .hasSize(refusals)
                 .allSatisfy(refusal -> assertThat(refusal.reason()).contains("b has many errors"));
     }
+
+    @Test
+    void errors_of_the_origin_do_not_explain_a_cdn_that_serves_nothing_for_minutes() {
+        assertThat(allShares("""
+                edge a weight=100
+                origin o
+                1m fail a 45% *
+                1m fail o 45% *
+                10m fail a 100% *
+                seed 3
+                end 18m
+                """)).containsExactly(Map.of("a", 10_000), Map.of("o", 10_000));
+    }
 }
