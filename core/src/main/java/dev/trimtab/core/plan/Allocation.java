@@ -77,6 +77,11 @@ final class Allocation {
 
     /** Whether waiting may bring more room under a limit that stopped users of a region. */
     boolean roomMayGrow(RegionId region) {
+        return stopping(region).anyMatch(limits::roomMayGrow);
+    }
+
+    /** Whether such a limit {@link CapacityLimits#drifts}. */
+    boolean roomDrifts(RegionId region) {
         return stopping(region).anyMatch(limits::drifts);
     }
 

@@ -415,6 +415,14 @@ public final class CapacityLimits {
         return demandMoves || limit.cost().values().stream().anyMatch(byCdn -> byCdn.size() > 1);
     }
 
+    /** Whether waiting may bring more room under a limit. Configured hit ratios rise only while a cache warms up. */
+    boolean roomMayGrow(Limit limit) {
+        return drifts(limit)
+                && (demandMoves
+                        || !signals.hitRatio().isEmpty()
+                        || situation.allTargets().stream().anyMatch(Target::warmsUp));
+    }
+
     boolean none() {
         return limits.isEmpty();
     }

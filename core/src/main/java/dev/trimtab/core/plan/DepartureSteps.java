@@ -167,7 +167,7 @@ record DepartureSteps(
     private Plan forApproval(Plan base, Allocation allocation, List<Users> leaving, List<Users> withoutRoom) {
         Plan plan = allocation.plan();
         List<RegionId> limited = withoutRoom.stream().map(Users::region).toList();
-        if (limited.stream().noneMatch(allocation::roomMayGrow)) {
+        if (limited.stream().noneMatch(allocation::roomDrifts)) {
             return plan;
         }
         TreeMap<RegionId, Shares> shares = new TreeMap<>(base.shares());
@@ -194,7 +194,8 @@ record DepartureSteps(
         boolean newFault = from.unhealthy()
                 && situation
                         .changed()
-                        .filter(last -> last.at().isBefore(from.verdict().since()))
+                        .filter(last ->
+                                last.at().isBefore(situation.targetStates().since(from.verdict())))
                         .isPresent();
         boolean continues = from.sorryPage()
                 || (from.state() instanceof TargetState.Out && !newFault)

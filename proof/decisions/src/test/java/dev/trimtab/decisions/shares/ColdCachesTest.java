@@ -1,6 +1,7 @@
 package dev.trimtab.decisions.shares;
 
 import static dev.trimtab.decisions.shares.Runs.lastShares;
+import static dev.trimtab.decisions.shares.Runs.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Map;
@@ -309,5 +310,30 @@ class ColdCachesTest {
                 1m fail a 100% *
                 end 10m
                 """)).containsOnlyKeys("z");
+    }
+
+    @Test
+    void a_failover_uses_an_opened_gate_at_once_if_no_cache_warms_up() {
+        assertThat(lastShares("""
+                edge a weight=50 warm=95% cold=50%
+                edge b weight=50 capacity=70% warm=95% cold=50%
+                origin o capacity=20% gate
+                3m fail a 100% *
+                end 4m
+                """)).containsKey("o");
+    }
+
+    @Test
+    void intermittent_errors_do_not_end_the_pause_between_parts_of_a_failover() {
+        assertThat(run("""
+                edge a weight=50 capacity=60% warm=95% cold=50%
+                edge b weight=50 warm=95% cold=50%
+                origin o capacity=30%
+                1m fail b 50% *
+                11m fail a 100% *
+                16m fail a 0% *
+                seed 3
+                end 26m
+                """).shares()).filteredOn(answer -> answer.t() > 16 * 60).hasSizeBetween(2, 4);
     }
 }
