@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -78,8 +79,12 @@ record Overloads(Situation situation, CapacityLimits limits) {
     private Plan shedding(Refused full, Plan plan, Recovered recovered, int percent) {
         Allocation allocation = new Allocation(situation, limits.and(full.shortening()), plan)
                 .with(limits.allow(plan) ? CapacityLimits.Use.WITH_RESERVE : situation.use());
+        // The origin's own users make room for the cache misses of those who leave an overloaded edge.
+        Function<Target, Ranking> fromOrigin = from -> from.edge() || limits.allow(plan)
+                ? Ranking.NONE
+                : Overflow.insteadOf(from, full, recovered).only(Target::edge);
         allocation
-                .move(overflow(full, plan, recovered, percent))
+                .moveWithRoom(overflow(full, plan, recovered, percent), fromOrigin)
                 .forEach(left -> allocation.reduceOverload(toPreferred(left)));
         return allocation.plan();
     }

@@ -384,4 +384,16 @@ class OverloadsTest {
                 .noneMatch(shares -> shares.containsKey("o"))
                 .contains(Map.of("a", 2_983, "b", 7_017));
     }
+
+    @Test
+    void users_of_the_origin_make_room_for_those_of_an_overloaded_cdn() {
+        assertThat(lastShares("""
+                edge a weight=70 warm=95% cold=50%
+                edge b weight=30 warm=95% cold=50%
+                origin o capacity=30%
+                1m drain d a * until 20m
+                17m capacity b 50%
+                end 21m
+                """)).isEqualTo(Map.of("a", 4_888, "b", 5_112));
+    }
 }
