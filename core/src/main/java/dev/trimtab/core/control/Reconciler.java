@@ -105,7 +105,7 @@ public final class Reconciler {
     public static Candidate propose(NameState known, StepInput input) {
         // A new plan must not build on an outdated one.
         NameState state = WaitingPlan.reviewed(known.upTo(input.now()), input);
-        Decider.Input asked = asked(state, input, withOpenOffer(state, input));
+        Decider.Input asked = asked(state, input, openOffer(state, input));
         Decider.Outcome outcome = decideAlone(state, asked);
         Situation situation = outcome.situation();
         if (situation.gates().isEmpty() || situation.current().isEmpty()) {
@@ -119,26 +119,25 @@ public final class Reconciler {
     /** For a dry run; see {@link Decider#decideCommand}. */
     public static Decision decideCommand(Intervention command, NameState state, StepInput input) {
         NameState present = state.upTo(input.now());
-        return Decider.decideCommand(command, asked(present, input, input.situation(present.memory())));
+        return Decider.decideCommand(command, asked(present, input, Optional.empty()));
     }
 
-    /** Upholds a failover that waits for approval, or is approved and not written yet. */
-    private static Situation withOpenOffer(NameState state, StepInput input) {
-        Situation situation = input.situation(state.memory());
-
+    /** The decision that waits for approval, or is approved and not written yet. */
+    private static Optional<Decision> openOffer(NameState state, StepInput input) {
         return state.decision()
                 .filter(last -> last.disposition() == Decision.Disposition.AWAIT_APPROVAL)
                 .or(() -> state.lastMove()
                         .filter(last -> input.approved().isPresent()
-                                && input.approved().equals(last.wanted().map(Plan::digest))))
-                .filter(offer -> offer.move() == Move.ESCAPE)
-                .map(offer -> new OfferedFailover(offer.wanted().orElseThrow(), offer.verdicts()).upheldIn(situation))
-                .orElse(situation);
+                                && input.approved().equals(last.wanted().map(Plan::digest))));
     }
 
-    private static Decider.Input asked(NameState state, StepInput input, Situation situation) {
+    private static Decider.Input asked(NameState state, StepInput input, Optional<Decision> offer) {
+        Situation present = input.situation(state.memory());
+        Situation situation = offer.filter(open -> open.move() == Move.ESCAPE)
+                .map(open -> new OfferedFailover(open.wanted().orElseThrow(), open.verdicts()).upheldIn(present))
+                .orElse(present);
         return new Decider.Input(
-                situation, state.memory().changes(), context(state, input), input.approved(), input.fence());
+                situation, state.memory().changes(), context(state, input), offer, input.approved(), input.fence());
     }
 
     private static Decider.Outcome decideAlone(NameState state, Decider.Input asked) {
@@ -153,7 +152,8 @@ public final class Reconciler {
 
     private static Decider.Input alone(Decider.Input asked) {
         SafetyContext context = asked.context().withFailovers(RecentFailovers.ALONE);
-        return new Decider.Input(asked.situation(), asked.changes(), context, asked.approved(), asked.fence());
+        return new Decider.Input(
+                asked.situation(), asked.changes(), context, asked.offer(), asked.approved(), asked.fence());
     }
 
     /** Second half: the decision with regard to the names that were decided before, and what follows from it. */

@@ -423,6 +423,12 @@ public final class CapacityLimits {
                         || situation.allTargets().stream().anyMatch(Target::warmsUp));
     }
 
+    /** Whether a limit that drifts may have shortened a plan. One that was also rounded stays a little below it. */
+    boolean nearDriftingLimit(Plan plan) {
+        return limits.stream()
+                .anyMatch(limit -> drifts(limit) && limit.load(plan) + Goals.MORE_BP >= limit.limitBp() * GIVEN_UP_TO);
+    }
+
     boolean none() {
         return limits.isEmpty();
     }

@@ -124,6 +124,21 @@ public record Plan(SteeredName name, SortedMap<RegionId, Shares> shares, SortedM
         return moved == 0 ? to : toward(to, (double) (moved / partBp * partBp) / moved);
     }
 
+    /** Whether both plans use the same CDNs, and this one moves users, but in no direction in which the other one does not. */
+    boolean movesLike(Plan other, Plan from) {
+        return !sameSharesAs(from)
+                && shares.keySet().equals(other.shares.keySet())
+                && shares.keySet().stream().allMatch(region -> alike(from.in(region), in(region), other.in(region)));
+    }
+
+    private static boolean alike(Shares from, Shares own, Shares other) {
+        return own.bp().keySet().equals(other.bp().keySet())
+                && own.bp().keySet().stream()
+                        .filter(cdn -> own.of(cdn) != from.of(cdn))
+                        .allMatch(cdn -> Integer.compare(own.of(cdn), from.of(cdn))
+                                == Integer.compare(other.of(cdn), from.of(cdn)));
+    }
+
     public boolean sameSharesAs(Plan other) {
         return name.equals(other.name) && shares.equals(other.shares);
     }

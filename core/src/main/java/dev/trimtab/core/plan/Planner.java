@@ -25,6 +25,9 @@ public final class Planner {
 
     private static final Set<Why> CAN_WAIT = Set.of(Why.RELIEF, Why.REBALANCE, Why.RETURN);
 
+    /** A plan that differs by this much is worth a new approval. */
+    private static final int DRIFT_MAX_BP = 1_000;
+
     private final Optional<PinSplit> split;
     /** In which each region has one answer, where a provider can only hold one. */
     private final Situation situation;
@@ -109,6 +112,18 @@ public final class Planner {
 
         Proposal withPaused(Set<RegionId> regions) {
             return new Proposal(why, base, plan, begins, regions);
+        }
+
+        /**
+         * An earlier plan in place of this one, if a limit that drifts may explain the difference. It must still fit the capacities.
+         * Safety rules judge its cache misses.
+         */
+        public Optional<Proposal> replacedBy(Plan earlier, CapacityLimits limits) {
+            return base.filter(from -> limits.nearDriftingLimit(plan)
+                            && earlier.moved(plan) < DRIFT_MAX_BP
+                            && earlier.movesLike(plan, from)
+                            && !limits.overloads(from, earlier))
+                    .map(from -> new Proposal(why, base, earlier, begins, paused));
         }
 
         /** The same moves in one region only. */

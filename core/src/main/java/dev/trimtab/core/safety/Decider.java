@@ -46,12 +46,13 @@ public final class Decider {
         HeldCommands.Result commands = HeldCommands.of(given);
         this.heldInterventions = commands.held();
         this.situation = given.situation().with(commands.inForce());
-        this.input = new Input(situation, given.changes, given.context, given.approved, given.fence);
+        this.input = new Input(situation, given.changes, given.context, given.offer, given.approved, given.fence);
         this.planner = new Planner(situation);
     }
 
     /**
      * @param changes times at which shares changed within the last hour
+     * @param offer the earlier decision that an operator may be about to approve
      * @param approved digest of the plan that an operator approved
      * @param fence of the lease; empty on a controller that is not the leader
      */
@@ -59,8 +60,19 @@ public final class Decider {
             Situation situation,
             List<Instant> changes,
             SafetyContext context,
+            Optional<Decision> offer,
             Optional<String> approved,
             Optional<Long> fence) {
+        /** Without an earlier offer. */
+        public Input(
+                Situation situation,
+                List<Instant> changes,
+                SafetyContext context,
+                Optional<String> approved,
+                Optional<Long> fence) {
+            this(situation, changes, context, Optional.empty(), approved, fence);
+        }
+
         public SafetyReview.Input review(Optional<Plan> before, Plan wanted, Move move) {
             Set<String> overridden = move == Move.OPERATOR ? overridden(before, wanted) : Set.of();
             return new SafetyReview.Input(situation, before, wanted, move, changes, overridden, context);
@@ -271,7 +283,7 @@ public final class Decider {
                     .orElse("");
             Outcome outcome = judged(moves, results, others);
             if (hold.isEmpty()) {
-                return Optional.of(outcome);
+                return earlierOffer(outcome, others).or(() -> Optional.of(outcome));
             }
             held = held.or(() -> Optional.of(outcome));
             // A first plan needs all regions.
@@ -315,9 +327,23 @@ public final class Decider {
         return refused;
     }
 
+    /** An operator approves exact shares. So a new offer does not replace an earlier one that is still nearly right. */
+    private Optional<Outcome> earlierOffer(Outcome next, String remark) {
+        return input.offer()
+                .filter(offer -> next.decision().disposition() == Disposition.AWAIT_APPROVAL
+                        && offer.move() == next.decision().move())
+                .flatMap(Decision::wanted)
+                .flatMap(offered -> next.moves().orElseThrow().replacedBy(offered, situation.limits()))
+                .map(moves -> judged(moves, moves.plan(), input.examine(moves), remark))
+                .filter(earlier -> !earlier.decision().holds());
+    }
+
     /** The decision about the planner's last proposal. */
     private Outcome judged(Planner.Proposal moves, List<RuleResult> results, String remark) {
-        Plan wanted = PlanReasons.explained(situation, moves.plan(), planner.notes());
+        return judged(moves, PlanReasons.explained(situation, moves.plan(), planner.notes()), results, remark);
+    }
+
+    private Outcome judged(Planner.Proposal moves, Plan wanted, List<RuleResult> results, String remark) {
         Decision decision = Decision.of(
                 situation,
                 Optional.of(wanted),

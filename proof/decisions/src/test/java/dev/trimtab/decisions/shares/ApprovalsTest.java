@@ -178,4 +178,85 @@ class ApprovalsTest {
                 .isNotEmpty()
                 .allSatisfy(why -> assertThat(why.text()).contains("AWAIT_APPROVAL", "→ b 100 %"));
     }
+
+    @Test
+    void the_relief_of_an_overload_can_be_approved_while_the_cache_warms_up() {
+        assertThat(lastShares("""
+                settings default automation=recommend
+                edge a weight=100 capacity=80% warm=95% cold=50%
+                edge s warm=95% cold=50%
+                origin o capacity=20%
+                0s demand 70%
+                30s approve
+                5m demand 150%
+                6m approve
+                9m approve
+                end 10m
+                """)).containsEntry("s", 1_830);
+    }
+
+    @Test
+    void a_failover_in_two_regions_can_be_approved_while_the_cache_warms_up() {
+        assertThat(lastShares("""
+                settings default automation=recommend
+                region default 60%
+                region de 40%
+                edge a weight=100 warm=95% cold=50%
+                edge s warm=95% cold=30%
+                edge t warm=95% cold=40% capacity=30%
+                origin o capacity=15%
+                0s approve
+                5m fail a 100% de
+                6m approve
+                7m fail a 100% *
+                8m approve
+                11m approve
+                end 12m
+                """)).containsEntry("a", 5_400);
+    }
+
+    @Test
+    void an_offer_is_replaced_when_clearly_more_users_can_move() {
+        assertThat(lastShares("""
+                settings default automation=recommend
+                edge a weight=100 capacity=80% warm=95% cold=50%
+                edge s warm=95% cold=50%
+                origin o capacity=20%
+                0s demand 70%
+                30s approve
+                5m demand 150%
+                6m approve
+                16m approve
+                end 17m
+                """)).hasEntrySatisfying("s", bp -> assertThat(bp).isGreaterThan(2_800));
+    }
+
+    @Test
+    void an_offer_follows_a_small_edit_of_the_weights() {
+        assertThat(lastShares("""
+                settings default automation=recommend
+                edge a weight=50
+                edge b weight=50
+                0s approve
+                1m weight a 75
+                2m weight b 45
+                3m approve
+                end 4m
+                """)).containsEntry("a", 6_250);
+    }
+
+    @Test
+    void an_offer_is_replaced_when_it_no_longer_fits() {
+        assertThat(lastShares("""
+                settings default automation=recommend
+                edge a weight=50 warm=95% cold=50%
+                edge b weight=50 capacity=80% warm=95% cold=50%
+                origin o capacity=20%
+                0s approve
+                1m fail a 100% *
+                2m capacity b 77%
+                3m approve
+                end 4m
+                """)).hasEntrySatisfying("b", bp -> assertThat(bp).isBetween(7_000, 7_700));
+    }
 }
