@@ -46,9 +46,12 @@ record Destinations(Situation situation, RegionId region, Planner.Refused refuse
                 Comparator.comparing(Place::rank).thenComparingInt(Place::betterEdges);
     }
 
-    /** Targets that may take users. */
+    /** Targets that may take users. One that lacks its users only because of a drain, a pin or a new weight counts as in use. */
     Ranking ranked(Predicate<Target> may) {
-        return ranked(may, to -> to.in() || (to.returning() && to.healthy()));
+        return ranked(
+                may,
+                to -> to.in()
+                        || (to.healthy() && (to.returning() || to.returns().mayGainEarly())));
     }
 
     /** @param inUse the targets that count as in use for this move */

@@ -458,4 +458,18 @@ class PinsTest {
                 end 7m
                 """)).isEqualTo(Map.of("a", 8_900, "b", 1_000, "s", 100));
     }
+
+    @Test
+    void a_failover_after_a_pin_follows_the_weights() {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=5
+                edge c weight=45
+                edge s
+                1m pin p * a=100% until 1h
+                5m fail a 100% *
+                6m end p
+                end 7m
+                """)).isEqualTo(Map.of("b", 1_000, "c", 9_000));
+    }
 }
