@@ -467,4 +467,30 @@ class PartialFaultsTest {
                 end 23m
                 """)).containsEntry("b", 1_000);
     }
+
+    @Test
+    void users_whom_an_outage_sent_back_to_many_errors_leave_them_in_one_move() {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50
+                1m fail b 30% *
+                16m fail a 100% *
+                16m40s fail a 0% *
+                end 23m
+                """)).containsEntry("a", 9_900);
+    }
+
+    @Test
+    void after_a_relapse_they_leave_many_errors_in_steps() {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50
+                1m fail b 30% *
+                16m fail a 100% *
+                16m40s fail a 0% *
+                24m fail a 100% *
+                24m40s fail a 0% *
+                end 32m
+                """)).containsEntry("a", 1_000);
+    }
 }
