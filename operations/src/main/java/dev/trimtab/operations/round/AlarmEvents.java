@@ -7,6 +7,7 @@ import dev.trimtab.core.name.ClockSkewGuard;
 import dev.trimtab.core.name.SteeredName;
 import dev.trimtab.core.port.EventSink;
 import dev.trimtab.core.safety.TargetRules;
+import dev.trimtab.core.spec.CdnKind;
 import dev.trimtab.core.spec.Spec;
 import dev.trimtab.core.status.NameView;
 import dev.trimtab.core.status.RoundView;
@@ -25,6 +26,9 @@ import java.util.function.Supplier;
  * of the control loop.
  */
 final class AlarmEvents {
+    /** A fault of all targets is not over while each fails this part of its recent probes. */
+    private static final double FAULT_GOES_ON = 0.2;
+
     private final EventSink events;
     /** Problems that affect all names, by the event about their start. */
     private final Set<Event.Type> raised = EnumSet.noneOf(Event.Type.class);
@@ -40,6 +44,7 @@ final class AlarmEvents {
     /** The newest round in which at least one name had enough networks for a verdict, or the first round. */
     private Optional<Instant> judgedAt = Optional.empty();
 
+    private Optional<Instant> startedAt = Optional.empty();
     private boolean reportedOnce;
     private Optional<Spec> counted = Optional.empty();
     private int leastNeeded;
@@ -64,9 +69,26 @@ final class AlarmEvents {
         return TargetRules.allTargetsFail(spec, view.spec(), view.verdicts());
     }
 
+    /** Whether a fault of all targets goes on. With intermittent errors, the verdicts alone would end it by chance. */
+    static boolean allHaveManyErrors(Spec spec, NameView view) {
+        return view.verdicts().values().stream()
+                .flatMap(byCdn -> byCdn.values().stream())
+                .filter(verdict -> spec.cdn(verdict.target().cdn()).kind() != CdnKind.STATIC)
+                .allMatch(verdict ->
+                        verdict.state().fails() || verdict.evidence().window().ratio() >= FAULT_GOES_ON);
+    }
+
+    /** Whether this controller may still lack the first reports of the agents. */
+    private boolean justStarted(NameView view, Instant now) {
+        return startedAt
+                .filter(at -> !ClockSkewGuard.passed(at, view.spec().detect().staleAfter(), now))
+                .isPresent();
+    }
+
     /** @param interventions in force in this round, of operators and drills */
     void raise(RoundView round, Interventions interventions) {
         Instant now = round.at();
+        startedAt = startedAt.or(() -> Optional.of(now));
         round.processed().forEach(view -> seen(round.spec(), view, now));
         long fresh = round.vantages().values().stream()
                 .filter(RoundView.AgentView::fresh)
@@ -187,7 +209,7 @@ final class AlarmEvents {
         edge(
                 failing,
                 name,
-                allFail(round.spec(), view),
+                allFail(round.spec(), view) || (failing.contains(name) && allHaveManyErrors(round.spec(), view)),
                 () -> Event.of(
                         Event.Type.ALL_TARGETS_RED,
                         round.at(),
@@ -199,7 +221,7 @@ final class AlarmEvents {
         edge(
                 withoutQuorum,
                 name,
-                view.withoutQuorum(),
+                view.withoutQuorum() && (withoutQuorum.contains(name) || !justStarted(view, round.at())),
                 () -> Event.of(
                         Event.Type.QUORUM_LOST,
                         round.at(),

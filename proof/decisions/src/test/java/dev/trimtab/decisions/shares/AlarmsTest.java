@@ -214,4 +214,42 @@ class AlarmsTest {
                 .contains("b failed after taking the users of a", "a=100 --region de")
                 .doesNotContain("a=100 --ttl");
     }
+
+    @Test
+    void a_restart_is_no_loss_of_the_quorum() {
+        assertThat(alarms("""
+                edge a weight=50
+                edge b weight=50
+                5m restart
+                end 7m
+                """)).doesNotContain("quorum.lost");
+    }
+
+    @Test
+    void a_quorum_that_stays_missing_after_a_restart_raises_an_alarm() {
+        assertThat(alarms("""
+                edge a weight=50
+                edge b weight=50
+                5m silent default-0,default-1
+                5m restart
+                end 8m
+                """)).containsOnlyOnce("quorum.lost");
+    }
+
+    @Test
+    void alarms_about_intermittent_errors_of_all_cdns_last_until_the_errors_end() {
+        String errors = """
+                edge a weight=50
+                edge b weight=50
+                1m fail a 40% *
+                1m fail b 40% *
+                40m fail a 0% *
+                40m fail b 0% *
+                """;
+
+        assertThat(alarms(errors + "end 40m"))
+                .containsOnlyOnce("all_targets_red_is_us")
+                .doesNotContain("failover.unblocked");
+        assertThat(alarms(errors + "end 46m")).contains("no longer blocked");
+    }
 }
