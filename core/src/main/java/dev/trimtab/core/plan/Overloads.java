@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -79,13 +78,20 @@ record Overloads(Situation situation, CapacityLimits limits) {
     private Plan shedding(Refused full, Plan plan, Recovered recovered, int percent) {
         Allocation allocation = new Allocation(situation, limits.and(full.shortening()), plan)
                 .with(limits.allow(plan) ? CapacityLimits.Use.WITH_RESERVE : situation.use());
-        // The origin's own users make room for the cache misses of those who leave an overloaded edge.
-        Function<Target, Ranking> fromOrigin = from -> from.edge() || limits.allow(plan)
-                ? Ranking.NONE
-                : Overflow.insteadOf(from, full, recovered).only(Target::edge);
         allocation
-                .moveWithRoom(overflow(full, plan, recovered, percent), fromOrigin)
+                .move(overflow(full, plan, recovered, percent))
                 .forEach(left -> allocation.reduceOverload(toPreferred(left)));
+        if (allocation.fillsOrigin() && !limits.allow(plan)) {
+            // The origin's own users make room for the cache misses of the others, but only for what an edge still has
+            // too much.
+            allocation.moveWithRoom(
+                    overflow(full, allocation.plan(), recovered, 0).stream()
+                            .filter(users -> users.source().edge())
+                            .toList(),
+                    from -> from.edge()
+                            ? Ranking.NONE
+                            : Overflow.insteadOf(from, full, recovered).only(Target::edge));
+        }
         return allocation.plan();
     }
 

@@ -396,4 +396,16 @@ class OverloadsTest {
                 end 21m
                 """)).isEqualTo(Map.of("a", 4_888, "b", 5_112));
     }
+
+    @Test
+    void an_overloaded_cdn_gives_up_no_more_users_because_the_origin_is_full_too() {
+        assertThat(lastShares("""
+                edge a weight=70 capacity=70% warm=95% cold=50%
+                edge s warm=90% cold=60%
+                origin o weight=30 capacity=40%
+                0s demand 90%
+                10m demand 115%
+                end 11m
+                """)).containsEntry("a", 5_782);
+    }
 }
