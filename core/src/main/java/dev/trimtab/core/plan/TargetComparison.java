@@ -289,6 +289,12 @@ public final class TargetComparison {
         return target.state().usable() && ratio >= MANY && !over;
     }
 
+    /** Whether a target fails, or a fifth of its recent probes did and that is not certainly over. Lucky probes do not change this. */
+    public static boolean keepsFailing(Verdict target) {
+        double ratio = target.evidence().window().ratio();
+        return target.state().fails() || (ratio >= LARGE && !certainlyOver(target.evidence(), ratio));
+    }
+
     /** Whether many of the present probes failed, and no more than the {@link Evidence#last} ones have passed since. */
     static boolean errorsGoOn(Verdict target) {
         Evidence evidence = target.evidence();

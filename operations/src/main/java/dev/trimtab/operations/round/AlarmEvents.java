@@ -5,6 +5,7 @@ import dev.trimtab.core.intervention.Intervention;
 import dev.trimtab.core.intervention.Interventions;
 import dev.trimtab.core.name.ClockSkewGuard;
 import dev.trimtab.core.name.SteeredName;
+import dev.trimtab.core.plan.TargetComparison;
 import dev.trimtab.core.port.EventSink;
 import dev.trimtab.core.safety.TargetRules;
 import dev.trimtab.core.spec.CdnKind;
@@ -26,9 +27,6 @@ import java.util.function.Supplier;
  * of the control loop.
  */
 final class AlarmEvents {
-    /** A fault of all targets is not over while each fails this part of its recent probes. */
-    private static final double FAULT_GOES_ON = 0.2;
-
     private final EventSink events;
     /** Problems that affect all names, by the event about their start. */
     private final Set<Event.Type> raised = EnumSet.noneOf(Event.Type.class);
@@ -70,12 +68,11 @@ final class AlarmEvents {
     }
 
     /** Whether a fault of all targets goes on. With intermittent errors, the verdicts alone would end it by chance. */
-    static boolean allHaveManyErrors(Spec spec, NameView view) {
+    static boolean allKeepFailing(Spec spec, NameView view) {
         return view.verdicts().values().stream()
                 .flatMap(byCdn -> byCdn.values().stream())
                 .filter(verdict -> spec.cdn(verdict.target().cdn()).kind() != CdnKind.STATIC)
-                .allMatch(verdict ->
-                        verdict.state().fails() || verdict.evidence().window().ratio() >= FAULT_GOES_ON);
+                .allMatch(TargetComparison::keepsFailing);
     }
 
     /** Whether this controller may still lack the first reports of the agents. */
@@ -209,7 +206,7 @@ final class AlarmEvents {
         edge(
                 failing,
                 name,
-                allFail(round.spec(), view) || (failing.contains(name) && allHaveManyErrors(round.spec(), view)),
+                allFail(round.spec(), view) || (failing.contains(name) && allKeepFailing(round.spec(), view)),
                 () -> Event.of(
                         Event.Type.ALL_TARGETS_RED,
                         round.at(),

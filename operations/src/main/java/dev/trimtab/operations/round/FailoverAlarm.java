@@ -99,7 +99,7 @@ final class FailoverAlarm {
                         .filter(name::uses)
                         // Nobody probes a CDN that the configuration no longer contains.
                         .anyMatch(cdn -> name.spec().target(cdn).isEmpty()
-                                || (noBetterTarget && AlarmEvents.allHaveManyErrors(round.spec(), name))));
+                                || (noBetterTarget && AlarmEvents.allKeepFailing(round.spec(), name))));
     }
 
     private static Event event(Event.Type type, BlockedFailover blocked, String sentence, Instant now) {

@@ -2,6 +2,7 @@ package dev.trimtab.decisions.shares;
 
 import static dev.trimtab.decisions.shares.Runs.alarms;
 import static dev.trimtab.decisions.shares.Runs.lastShares;
+import static dev.trimtab.decisions.shares.Runs.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Tag;
@@ -251,5 +252,22 @@ class AlarmsTest {
                 .containsOnlyOnce("all_targets_red_is_us")
                 .doesNotContain("failover.unblocked");
         assertThat(alarms(errors + "end 46m")).contains("no longer blocked");
+    }
+
+    @Test
+    void a_second_outage_of_all_cdns_raises_a_new_alarm() {
+        assertThat(run("""
+                edge a weight=50
+                edge b weight=50
+                1m fail a 100% *
+                1m fail b 100% *
+                8m fail a 0% *
+                8m fail b 0% *
+                11m fail a 100% *
+                11m fail b 100% *
+                end 12m
+                """).alarms())
+                .filteredOn(alarm -> alarm.type().equals("all_targets_red_is_us"))
+                .hasSize(2);
     }
 }
