@@ -48,7 +48,7 @@ record PartialMoves(Situation situation, RegionId region, Planner.Refused refuse
                     && !situation.reached(to.verdict().sameUseSince().plus(out.holdDown()))
                     && to.remembered().afterFault()
                     && !to.returns().pastHoldDown()
-                    && to.others().noneMatch(from -> takesBackAtOnce(from, to))) {
+                    && to.others().noneMatch(from -> undoesFailover(from, to))) {
                 int step = Math.max(situation.failback().stepMaxBp(), STEP_TIMES * to.heldBp());
                 all = all.and(to, "step during the hold-down", to.heldBp() + step);
             }
@@ -286,7 +286,7 @@ record PartialMoves(Situation situation, RegionId region, Planner.Refused refuse
             return large || failsWithoutReturn(from) ? 0 : held;
         }
         int configured = from.configuredBp();
-        int step = from.others().anyMatch(to -> takesBackAtOnce(from, to) && alternative(from, to))
+        int step = from.others().anyMatch(to -> undoesFailover(from, to) && alternative(from, to))
                 ? held
                 : Math.max(situation.failback().stepMaxBp(), STEP_TIMES * movedBp(from));
         int least = large ? Math.min(situation.failback().firstStepBp(), configured / 2) : configured / 2;
@@ -297,12 +297,13 @@ record PartialMoves(Situation situation, RegionId region, Planner.Refused refuse
      * Whether users need no steps, because only an outage of {@code to} has sent them back to many errors that they had left.
      * After a relapse, steps are safer.
      */
-    private static boolean takesBackAtOnce(Target from, Target to) {
-        boolean sentBack = from.state() instanceof TargetState.Away left
+    private static boolean undoesFailover(Target from, Target to) {
+        return from.state() instanceof TargetState.Away left
                 && to.state() instanceof TargetState.Out outage
                 && left.leftAt().isBefore(outage.since())
-                && to.remembered().relapses().penaltyAt(outage.since()) < 1;
-        return sentBack && from.heldBp() > from.configuredBp() && TargetComparison.large(from.verdict(), to.verdict());
+                && !to.remembered().relapses().anyAt(outage.since())
+                && from.heldBp() > from.configuredBp()
+                && TargetComparison.large(from.verdict(), to.verdict());
     }
 
     /**

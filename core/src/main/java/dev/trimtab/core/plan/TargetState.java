@@ -184,6 +184,11 @@ public sealed interface TargetState {
             return new Relapses(penalty, ClockSkewGuard.happened(at, now), ClockSkewGuard.happened(backAt, now));
         }
 
+        /** Whether at least one whole relapse counts at this time. */
+        boolean anyAt(Instant time) {
+            return penaltyAt(time) >= 1;
+        }
+
         double penaltyAt(Instant now) {
             double halves = (double) Duration.between(at, now).toMillis() / HALF_LIFE.toMillis();
             return penalty * Math.pow(0.5, Math.max(0, halves));
