@@ -80,7 +80,7 @@ final class Allocation {
         return stopping(region).anyMatch(limits::roomMayGrow);
     }
 
-    /** Whether such a limit {@link CapacityLimits#drifts}. */
+    /** Whether the room under a limit that stopped users of a region changes by itself, upwards or downwards. */
     boolean roomDrifts(RegionId region) {
         return stopping(region).anyMatch(limits::drifts);
     }

@@ -17,8 +17,9 @@ import java.util.stream.Collectors;
 record Destinations(Situation situation, RegionId region, Planner.Refused refused) {
 
     private enum Rank {
-        /** Only these share users by their weights. */
         IN_USE,
+        /** A healthy edge with a weight that has not failed, and may get users now: it is new, or a drain or pin had emptied it. */
+        EMPTIED,
         STANDBY,
         /** Only while no HEALTHY standby has more errors: a slow answer is better than an error. */
         SLOW_STANDBY,
@@ -38,7 +39,12 @@ record Destinations(Situation situation, RegionId region, Planner.Refused refuse
         PARTLY_DOWN,
         /** Without a verdict here, but it failed before or fails elsewhere. */
         PROBABLY_DEAD,
-        SORRY_PAGE
+        SORRY_PAGE;
+
+        /** Targets of the other ranks take users one after the other. */
+        boolean sharesByWeight() {
+            return this == IN_USE || this == EMPTIED;
+        }
     }
 
     private record Place(Rank rank, int betterEdges) {
@@ -46,12 +52,9 @@ record Destinations(Situation situation, RegionId region, Planner.Refused refuse
                 Comparator.comparing(Place::rank).thenComparingInt(Place::betterEdges);
     }
 
-    /** Targets that may take users. One that lacks its users only because of a drain, a pin or a new weight counts as in use. */
+    /** Targets that may take users. */
     Ranking ranked(Predicate<Target> may) {
-        return ranked(
-                may,
-                to -> to.in()
-                        || (to.healthy() && (to.returning() || to.returns().mayGainEarly())));
+        return ranked(may, to -> to.in() || (to.returning() && to.healthy()));
     }
 
     /** @param inUse the targets that count as in use for this move */
@@ -82,7 +85,7 @@ record Destinations(Situation situation, RegionId region, Planner.Refused refuse
                         Collectors.toList()));
         List<List<Target>> groups = new ArrayList<>();
         byPlace.forEach((place, equal) -> {
-            if (place.rank() == Rank.IN_USE) {
+            if (place.rank().sharesByWeight()) {
                 groups.add(equal);
             } else {
                 boolean byErrors = equal.stream().anyMatch(Destinations::signalAdvisesAgainst);
@@ -226,6 +229,10 @@ record Destinations(Situation situation, RegionId region, Planner.Refused refuse
     }
 
     private static Rank rankOfEdgeNotInUse(Target edge) {
+        ReturnConditions returns = edge.returns();
+        if (edge.faultless() && edge.weight() > 0 && returns.mayGainEarly() && returns.open() && !returns.asksFirst()) {
+            return Rank.EMPTIED;
+        }
         if (edge.healthy()) {
             return edge.rested() ? Rank.RESTED : Rank.RECOVERED;
         }

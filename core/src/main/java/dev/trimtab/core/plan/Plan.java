@@ -124,7 +124,7 @@ public record Plan(SteeredName name, SortedMap<RegionId, Shares> shares, SortedM
         return moved == 0 ? to : toward(to, (double) (moved / partBp * partBp) / moved);
     }
 
-    /** Whether both plans use the same CDNs, and this one moves users, but in no direction in which the other one does not. */
+    /** Whether both plans use the same CDNs, this one changes shares, and the other one changes each of these in the same direction. */
     boolean movesLike(Plan other, Plan from) {
         return !sameSharesAs(from)
                 && shares.keySet().equals(other.shares.keySet())

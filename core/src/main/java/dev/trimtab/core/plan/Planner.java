@@ -25,9 +25,6 @@ public final class Planner {
 
     private static final Set<Why> CAN_WAIT = Set.of(Why.RELIEF, Why.REBALANCE, Why.RETURN);
 
-    /** A plan that differs by this much is worth a new approval. */
-    private static final int DRIFT_MAX_BP = 1_000;
-
     private final Optional<PinSplit> split;
     /** In which each region has one answer, where a provider can only hold one. */
     private final Situation situation;
@@ -115,15 +112,16 @@ public final class Planner {
         }
 
         /**
-         * An earlier plan in place of this one, if a limit that drifts may explain the difference. It must still fit the capacities.
-         * Safety rules judge its cache misses.
+         * An earlier offer instead of these moves, if a limit that drifts may explain the difference: it is less than one of the parts
+         * in which such moves are offered. The offer must still fit the capacities; safety rules judge its cache misses.
          */
-        public Optional<Proposal> replacedBy(Plan earlier, CapacityLimits limits) {
+        public Optional<Proposal> keeping(Plan offer, CapacityLimits limits) {
             return base.filter(from -> limits.nearDriftingLimit(plan)
-                            && earlier.moved(plan) < DRIFT_MAX_BP
-                            && earlier.movesLike(plan, from)
-                            && !limits.overloads(from, earlier))
-                    .map(from -> new Proposal(why, base, earlier, begins, paused));
+                            && !offer.sameSharesAs(plan)
+                            && offer.moved(plan) < Goals.MORE_BP - Goals.ROUNDING_BP
+                            && offer.movesLike(plan, from)
+                            && !limits.overloads(from, offer))
+                    .map(from -> new Proposal(why, base, offer, begins, paused));
         }
 
         /** The same moves in one region only. */

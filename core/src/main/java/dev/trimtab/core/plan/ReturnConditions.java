@@ -252,7 +252,7 @@ final class ReturnConditions {
     }
 
     /**
-     * Whether the CDN may take users of a full or ending one without waiting for its return. It may if it has not failed, but is
+     * Whether the CDN may take users of another one without waiting for its return. It may if it has not failed, but is
      * new or was drained, and returns are not frozen.
      */
     boolean mayGainEarly() {

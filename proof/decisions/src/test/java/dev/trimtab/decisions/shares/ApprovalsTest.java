@@ -212,7 +212,7 @@ class ApprovalsTest {
                 8m approve
                 11m approve
                 end 12m
-                """)).containsEntry("a", 5_400);
+                """)).containsEntry("a", 4_900);
     }
 
     @Test
@@ -226,8 +226,8 @@ class ApprovalsTest {
                 30s approve
                 5m demand 150%
                 6m approve
-                16m approve
-                end 17m
+                15m approve
+                end 16m
                 """)).hasEntrySatisfying("s", bp -> assertThat(bp).isGreaterThan(2_800));
     }
 
@@ -258,5 +258,18 @@ class ApprovalsTest {
                 3m approve
                 end 4m
                 """)).hasEntrySatisfying("b", bp -> assertThat(bp).isBetween(7_000, 7_700));
+    }
+
+    @Test
+    void a_failover_does_not_replace_the_approval_of_a_return_after_a_drain() {
+        assertThat(lastShares("""
+                settings default failback=manual
+                edge a weight=50
+                edge b weight=50
+                edge s
+                1m drain d a * until 5m
+                10m fail b 100% *
+                end 11m
+                """)).containsOnlyKeys("s");
     }
 }
