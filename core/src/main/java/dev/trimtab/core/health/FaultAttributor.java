@@ -139,8 +139,8 @@ final class FaultAttributor {
     }
 
     /**
-     * Whether the origin cannot be the only cause of an edge's errors, because another edge has far fewer. An edge that has served
-     * nothing in the whole window is compared with the origin, too.
+     * Whether the origin cannot be the only cause of an edge's errors, because another edge has far fewer. If nearly all probes
+     * of the edge's window failed, an origin with far fewer errors shows that, too.
      */
     private boolean hasOwnFault(TargetEvaluation edge) {
         List<TargetEvaluation> others = edge.evidence().window().nearlyAllFailed() ? all : edges;

@@ -167,6 +167,7 @@ record DepartureSteps(
     private Plan forApproval(Plan base, Allocation allocation, List<Users> leaving, List<Users> withoutRoom) {
         Plan plan = allocation.plan();
         List<RegionId> limited = withoutRoom.stream().map(Users::region).toList();
+        // Room that shrinks changes an offer, too.
         if (limited.stream().noneMatch(allocation::roomDrifts)) {
             return plan;
         }
@@ -190,13 +191,13 @@ record DepartureSteps(
         if (movedBp < leastBp) {
             return Optional.of(" for room for " + Shares.percent(leastBp));
         }
-        // A write before this fault was no part of its failover.
+        // A write before this fault was no part of its failover. With intermittent errors, a new verdict is no new
+        // fault.
+        Instant began = from.servesNothing()
+                ? from.verdict().since()
+                : situation.targetStates().since(from.verdict());
         boolean newFault = from.unhealthy()
-                && situation
-                        .changed()
-                        .filter(last ->
-                                last.at().isBefore(situation.targetStates().since(from.verdict())))
-                        .isPresent();
+                && situation.changed().filter(last -> last.at().isBefore(began)).isPresent();
         boolean continues = from.sorryPage()
                 || (from.state() instanceof TargetState.Out && !newFault)
                 || from.state() instanceof TargetState.Drained;

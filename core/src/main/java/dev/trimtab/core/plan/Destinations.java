@@ -18,8 +18,8 @@ record Destinations(Situation situation, RegionId region, Planner.Refused refuse
 
     private enum Rank {
         IN_USE,
-        /** A healthy edge with a weight that has not failed, and may get users now: it is new, or a drain or pin had emptied it. */
-        EMPTIED,
+        /** A healthy edge with a weight that is about to get users in steps. The end of a pin counts like that of a drain. */
+        NEW_OR_UNDRAINED,
         STANDBY,
         /** Only while no HEALTHY standby has more errors: a slow answer is better than an error. */
         SLOW_STANDBY,
@@ -43,7 +43,7 @@ record Destinations(Situation situation, RegionId region, Planner.Refused refuse
 
         /** Targets of the other ranks take users one after the other. */
         boolean sharesByWeight() {
-            return this == IN_USE || this == EMPTIED;
+            return this == IN_USE || this == NEW_OR_UNDRAINED;
         }
     }
 
@@ -229,9 +229,8 @@ record Destinations(Situation situation, RegionId region, Planner.Refused refuse
     }
 
     private static Rank rankOfEdgeNotInUse(Target edge) {
-        ReturnConditions returns = edge.returns();
-        if (edge.faultless() && edge.weight() > 0 && returns.mayGainEarly() && returns.open() && !returns.asksFirst()) {
-            return Rank.EMPTIED;
+        if (edge.weight() > 0 && edge.readyForMore() && edge.returns().waitsOnlyForSteps()) {
+            return Rank.NEW_OR_UNDRAINED;
         }
         if (edge.healthy()) {
             return edge.rested() ? Rank.RESTED : Rank.RECOVERED;

@@ -82,17 +82,23 @@ record Overloads(Situation situation, CapacityLimits limits) {
                 .move(overflow(full, plan, recovered, percent))
                 .forEach(left -> allocation.reduceOverload(toPreferred(left)));
         if (allocation.fillsOrigin() && !limits.allow(plan)) {
-            // The origin's own users make room for the cache misses of the others, but only for what an edge still has
-            // too much.
-            allocation.moveWithRoom(
-                    overflow(full, allocation.plan(), recovered, 0).stream()
-                            .filter(users -> users.source().edge())
-                            .toList(),
-                    from -> from.edge()
-                            ? Ranking.NONE
-                            : Overflow.insteadOf(from, full, recovered).only(Target::edge));
+            makeRoomAtOrigin(allocation, full, recovered);
         }
         return allocation.plan();
+    }
+
+    /** The origin's own users make room for the cache misses of an edge's remaining excess. Both go only to edges without errors. */
+    private void makeRoomAtOrigin(Allocation allocation, Refused full, Recovered recovered) {
+        Predicate<Target> works = to -> to.edge() && !to.anySignOfErrors();
+        List<Users> waiting = overflow(full, allocation.plan(), recovered, 0).stream()
+                .filter(users -> users.source().edge())
+                .map(users -> users.onlyTo(works))
+                .toList();
+        allocation.moveWithRoom(
+                waiting,
+                from -> from.edge()
+                        ? Ranking.NONE
+                        : Overflow.insteadOf(from, full, recovered).only(works));
     }
 
     /** From any other target, the weights would bring the users back whenever the demand falls. */

@@ -115,7 +115,7 @@ public final class Planner {
          * An earlier offer instead of these moves, if a limit that drifts may explain the difference: it is less than one of the parts
          * in which such moves are offered. The offer must still fit the capacities; safety rules judge its cache misses.
          */
-        public Optional<Proposal> keeping(Plan offer, CapacityLimits limits) {
+        public Optional<Proposal> offerIfClose(Plan offer, CapacityLimits limits) {
             return base.filter(from -> limits.nearDriftingLimit(plan)
                             && !offer.sameSharesAs(plan)
                             && offer.moved(plan) < Goals.MORE_BP - Goals.ROUNDING_BP

@@ -261,6 +261,11 @@ final class ReturnConditions {
                 && !situation.frozen(Intervention.Freeze.Scope.RETURNS);
     }
 
+    /** Whether it has not failed, and no approval, window or freeze holds its return. */
+    boolean waitsOnlyForSteps() {
+        return mayGainEarly() && open() && !asksFirst();
+    }
+
     /** Whether a return is under way, or waits only for its hold-down. */
     boolean expected() {
         return (target.returning()

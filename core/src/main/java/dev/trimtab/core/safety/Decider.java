@@ -333,7 +333,7 @@ public final class Decider {
                 .filter(offer -> next.decision().disposition() == Disposition.AWAIT_APPROVAL
                         && offer.move() == next.decision().move())
                 .flatMap(Decision::wanted)
-                .flatMap(offered -> next.moves().orElseThrow().keeping(offered, situation.limits()))
+                .flatMap(offered -> next.moves().orElseThrow().offerIfClose(offered, situation.limits()))
                 .map(moves -> judged(moves, moves.plan(), input.examine(moves), remark))
                 .filter(earlier -> !earlier.decision().holds());
     }

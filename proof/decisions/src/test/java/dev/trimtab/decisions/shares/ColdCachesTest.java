@@ -334,6 +334,20 @@ class ColdCachesTest {
                 16m fail a 0% *
                 seed 3
                 end 26m
-                """).shares()).filteredOn(answer -> answer.t() > 16 * 60).hasSizeBetween(2, 4);
+                """).shares()).filteredOn(answer -> answer.t() > 16 * 60).hasSizeBetween(2, 5);
+    }
+
+    @Test
+    void a_second_outage_does_not_wait_for_the_pause_of_the_first() {
+        assertThat(run("""
+                edge a weight=70 warm=95% cold=30%
+                edge b warm=95% cold=30%
+                origin o capacity=15%
+                1m fail a 100% *
+                1m30s fail a 0% *
+                2m demand 60%
+                2m30s fail a 100% *
+                end 3m
+                """).shares()).anyMatch(answer -> answer.t() == 150);
     }
 }

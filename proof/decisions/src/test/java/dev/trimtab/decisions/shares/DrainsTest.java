@@ -620,4 +620,18 @@ class DrainsTest {
                 end 4m
                 """)).isEqualTo(Map.of("a", 4_000, "b", 6_000));
     }
+
+    @Test
+    void a_standby_comes_before_an_undrained_cdn_whose_signal_holds_its_return() {
+        assertThat(lastShares("""
+                edge a weight=60
+                edge b weight=40
+                edge s
+                1m drain d b * until 5m
+                1m signal b 0%
+                5m signal b unknown
+                7m fail a 100% *
+                end 8m
+                """)).containsOnlyKeys("s");
+    }
 }

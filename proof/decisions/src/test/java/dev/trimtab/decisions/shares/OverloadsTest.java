@@ -408,4 +408,16 @@ class OverloadsTest {
                 end 11m
                 """)).containsEntry("a", 5_782);
     }
+
+    @Test
+    void users_of_the_origin_make_no_room_on_a_cdn_with_reported_errors() {
+        assertThat(lastShares("""
+                edge a weight=80 capacity=80% warm=95% cold=50%
+                edge b warm=95% cold=50%
+                origin o weight=20 capacity=30%
+                0s signal b 90%
+                1m demand 130%
+                end 6m
+                """)).hasEntrySatisfying("b", bp -> assertThat(bp).isLessThan(1_000));
+    }
 }
