@@ -303,7 +303,7 @@ public final class TargetComparison {
     }
 
     /** Whether many requests fail, and did so before the present probes. Its verdict cannot tell: it begins anew with each run of errors. */
-    static boolean intermittentForMinutes(Verdict target) {
+    public static boolean intermittentForMinutes(Verdict target) {
         Evidence evidence = target.evidence();
         return failedEarlier(evidence, LARGE)
                 && errorsGoOn(target)

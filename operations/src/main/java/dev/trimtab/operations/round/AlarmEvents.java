@@ -68,7 +68,7 @@ final class AlarmEvents {
     }
 
     /** Whether a fault of all targets goes on. With intermittent errors, the verdicts alone would end it by chance. */
-    static boolean allKeepFailing(Spec spec, NameView view) {
+    private static boolean allKeepFailing(Spec spec, NameView view) {
         return view.verdicts().values().stream()
                 .flatMap(byCdn -> byCdn.values().stream())
                 .filter(verdict -> spec.cdn(verdict.target().cdn()).kind() != CdnKind.STATIC)

@@ -7,7 +7,6 @@ import dev.trimtab.core.spec.Spec;
 import dev.trimtab.core.status.NameView;
 import dev.trimtab.core.status.RoundView;
 import dev.trimtab.operations.status.BlockedFailover;
-import dev.trimtab.operations.status.Blocker;
 import dev.trimtab.operations.status.Impact;
 import dev.trimtab.operations.status.LargeInstallation;
 import java.time.Duration;
@@ -16,7 +15,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
@@ -76,7 +74,7 @@ final class FailoverAlarm {
         });
         reported.entrySet().removeIf(old -> {
             BlockedFailover was = old.getValue();
-            boolean over = !now.isBefore(was.at().plus(OVER_AFTER)) && !goesOn(was, round);
+            boolean over = !now.isBefore(was.at().plus(OVER_AFTER)) && !was.goesOnIn(round);
             if (over) {
                 events.accept(event(Event.Type.FAILOVER_UNBLOCKED, was, was.unblocked(blocked.values()), now));
             }
@@ -87,19 +85,6 @@ final class FailoverAlarm {
     /** The time between two checks. */
     static Duration pause(int names, int failing) {
         return LargeInstallation.is(names) ? ASKED_EVERY.multipliedBy(1 + failing / NAMES_PER_PAUSE) : ASKED_EVERY;
-    }
-
-    /** Whether users are still on a failing CDN, although no verdict says so. */
-    private static boolean goesOn(BlockedFailover was, RoundView round) {
-        Blocker.Kind kind = was.blocker().kind();
-        boolean noBetterTarget = kind == Blocker.Kind.NOTHING_HEALTHY || kind == Blocker.Kind.NO_PROVEN_DESTINATION;
-        return was.names().stream()
-                .flatMap(name -> Optional.ofNullable(round.names().get(name)).stream())
-                .anyMatch(name -> was.cdns().stream()
-                        .filter(name::uses)
-                        // Nobody probes a CDN that the configuration no longer contains.
-                        .anyMatch(cdn -> name.spec().target(cdn).isEmpty()
-                                || (noBetterTarget && AlarmEvents.allKeepFailing(round.spec(), name))));
     }
 
     private static Event event(Event.Type type, BlockedFailover blocked, String sentence, Instant now) {

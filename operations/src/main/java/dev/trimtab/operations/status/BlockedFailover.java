@@ -312,6 +312,26 @@ public record BlockedFailover(
                 blocker.phrase());
     }
 
+    /** Whether its cause still keeps users on a failing CDN, although no verdict says so: intermittent errors end a verdict by chance. */
+    public boolean goesOnIn(RoundView round) {
+        Impacts impacts = new Impacts(round);
+        return names.stream()
+                .flatMap(name -> Optional.ofNullable(round.names().get(name)).stream())
+                .flatMap(name -> impacts.of(name).stream())
+                .anyMatch(impact -> cdns.stream().anyMatch(cdn -> stillKeeps(round, impact, cdn)));
+    }
+
+    private boolean stillKeeps(RoundView round, Impact impact, CdnId cdn) {
+        // Nobody probes a CDN that the configuration no longer contains.
+        if (impact.name().spec().target(cdn).isEmpty()) {
+            return impact.name().uses(cdn);
+        }
+        // Proof comes and goes with the errors, so its lack counts for as long as anything keeps the users.
+        return Blockers.ofLastingErrors(round, impact, cdn)
+                .anyMatch(present ->
+                        present.key().equals(blocker.key()) || blocker.kind() == Blocker.Kind.NO_PROVEN_DESTINATION);
+    }
+
     /**
      * The message when the blocker is gone.
      *

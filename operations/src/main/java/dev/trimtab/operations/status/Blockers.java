@@ -12,7 +12,9 @@ import dev.trimtab.core.plan.Move;
 import dev.trimtab.core.plan.Plan;
 import dev.trimtab.core.plan.Planner;
 import dev.trimtab.core.plan.Situation;
+import dev.trimtab.core.plan.TargetComparison;
 import dev.trimtab.core.plan.TargetState;
+import dev.trimtab.core.plan.TargetStates;
 import dev.trimtab.core.records.Publication;
 import dev.trimtab.core.safety.Decider;
 import dev.trimtab.core.safety.Decision;
@@ -104,6 +106,22 @@ final class Blockers {
         return of(round, impact, target, new Blockers(round, impact.name(), impact.region(), target).usable());
     }
 
+    /**
+     * For a target with users that keeps failing, whatever its verdict is at this moment; none for any other target. During
+     * intermittent errors only some rounds propose a move, so what held the last proposal counts, too.
+     */
+    static Stream<Blocker> ofLastingErrors(RoundView round, Impact impact, CdnId target) {
+        Blockers blockers = new Blockers(round, impact.name(), impact.region(), target);
+        if (impact.answered().asking(target) == 0 || !blockers.keepsFailing(target)) {
+            return Stream.empty();
+        }
+        Optional<Blocker> ofLastProposal = impact.name()
+                .lastMove()
+                .filter(last -> last.sources().contains(new TargetStates.Key(impact.region(), target)))
+                .flatMap(blockers::heldMove);
+        return Stream.concat(ofLastProposal.stream(), blockers.move(impact, blockers.working()).stream());
+    }
+
     /** What stops every write of a name. */
     static Optional<Blocker> ofWrites(RoundView round, NameView name, RegionId region, CdnId target) {
         return new Blockers(round, name, region, target).unwritable();
@@ -127,7 +145,7 @@ final class Blockers {
             return freeze().or(() -> usable().isEmpty() ? Optional.of(noneWorks()) : foreign());
         }
         if (wantedBp() < users.plannedBp()) {
-            return heldMove();
+            return heldMove(name.decision());
         }
         // A decision that writes an operator's move does not show the failover. The next one does.
         return name.decision().writes() && name.decision().move() == Move.OPERATOR
@@ -379,8 +397,7 @@ final class Blockers {
     }
 
     /** A plan moves the users, but it is not written. */
-    private Optional<Blocker> heldMove() {
-        Decision decision = name.decision();
+    private Optional<Blocker> heldMove(Decision decision) {
         if (decision.heldBy().isPresent()) {
             return pin().filter(any -> operatorHeld())
                     .or(() -> decision.heldBy().map(this::rule));
@@ -536,13 +553,15 @@ final class Blockers {
                     .findFirst()
                     .orElseGet(() -> capacity(full));
         }
-        return new Blocker(
+        Blocker unproven = new Blocker(
                 Kind.NO_PROVEN_DESTINATION,
                 "",
                 failover.stays()
                         .map(why -> Times.in(why, round.at()))
                         .orElseGet(() -> Sentence.UNPROVEN.with("cdn", Phrases.cdns(usable))),
                 new Remedy.Drain(target, "", Sentence.IF_ANOTHER_WORKS.text()));
+        // The next probes may bring the proof, but a freeze would still keep the users.
+        return freeze().filter(any -> !working().isEmpty()).orElse(unproven);
     }
 
     /** A pin that a safety rule holds keeps nobody anywhere, but an older one may. */
@@ -692,6 +711,15 @@ final class Blockers {
 
     private List<CdnId> usable() {
         return others(Verdict.State.HEALTHY, Verdict.State.DEGRADED);
+    }
+
+    /** The same without those that are usable only between their errors. */
+    private List<CdnId> working() {
+        return usable().stream().filter(cdn -> !keepsFailing(cdn)).toList();
+    }
+
+    private boolean keepsFailing(CdnId cdn) {
+        return name.verdict(region, cdn).filter(TargetComparison::keepsFailing).isPresent();
     }
 
     /** Other targets with one of these verdicts in this region. Sorry pages have no verdict. */

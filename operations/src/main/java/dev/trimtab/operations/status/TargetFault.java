@@ -10,6 +10,7 @@ import dev.trimtab.core.health.Vote;
 import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.Network;
 import dev.trimtab.core.name.Shares;
+import dev.trimtab.core.plan.TargetComparison;
 import dev.trimtab.core.spec.CdnKind;
 import dev.trimtab.core.spec.Spec;
 import dev.trimtab.core.status.NameView;
@@ -66,7 +67,9 @@ record TargetFault(boolean down, int failedBp, SortedMap<Network, Integer> only)
         Evidence evidence = verdict.evidence();
         // The probes of the last minutes may be older than the fault, but not the newest ones.
         Duration older = name.spec().detect().interval().multipliedBy(CheckHealth.MEMORY_PROBES);
-        ProbeCounts seen = now.isBefore(verdict.downSince().plus(older)) ? evidence.last() : evidence.present();
+        boolean justBegun =
+                now.isBefore(verdict.downSince().plus(older)) && !TargetComparison.intermittentForMinutes(verdict);
+        ProbeCounts seen = justBegun ? evidence.last() : evidence.present();
         return verdict.state() == Verdict.State.UNKNOWN || seen.nearlyAllFailed()
                 ? Shares.WHOLE
                 : Math.max(LEAST_BP, bp(seen.ratio()));

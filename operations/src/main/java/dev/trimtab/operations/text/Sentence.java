@@ -50,7 +50,7 @@ public enum Sentence {
     NO_QUORUM("too few networks agree on other CDNs"),
     NO_LEADER("no controller leads"),
     PROVIDER("the DNS provider still answers the old records"),
-    NO_PROVEN_DESTINATION("no other CDN is proven to work"),
+    NO_PROVEN_DESTINATION("no other CDN is proven to be better"),
     NOTHING_HEALTHY("no other CDN works"),
     NOTHING_BETTER("no other CDN does better"),
     PARTLY_MOVED("DNS has moved only some users"),

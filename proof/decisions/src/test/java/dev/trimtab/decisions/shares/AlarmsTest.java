@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Which cause an alarm names when users cannot move. */
@@ -269,5 +270,49 @@ class AlarmsTest {
                 """).alarms())
                 .filteredOn(alarm -> alarm.type().equals("all_targets_red_is_us"))
                 .hasSize(2);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            ''            | 0s freeze f everything until 1h
+            ''            | 0s pin p * a=50%,b=50% until 1h
+            ''            | 0s automation recommend
+            capacity=50%  | ''
+            atMost=50%    | ''
+            """)
+    void intermittent_errors_end_no_alarm_while_its_cause_keeps_the_users(String limit, String event) {
+        String errors = """
+                edge a weight=50
+                edge b weight=50 %s
+                %s
+                1m fail a 40%% *
+                40m fail a 0%% *
+                """.formatted(limit, event);
+
+        assertThat(alarms(errors + "end 40m")).contains("failover.blocked").doesNotContain("failover.unblocked");
+        assertThat(alarms(errors + "end 46m")).contains("no longer blocked");
+    }
+
+    @Test
+    void a_few_lucky_probes_do_not_hide_the_freeze() {
+        assertThat(alarms("""
+                edge a weight=50
+                edge b weight=50
+                0s freeze f everything until 1h
+                1m fail a 40% *
+                end 10m
+                """)).contains("unfreeze f").doesNotContain("no-proven-destination");
+    }
+
+    @Test
+    void an_alarm_counts_more_than_the_last_run_of_intermittent_errors() {
+        assertThat(alarms("""
+                edge a weight=50
+                edge b weight=50 capacity=50%
+                1m fail a 40% *
+                15m freeze f everything until 1h
+                16m capacity b 100%
+                end 17m
+                """)).containsPattern("a fails about [45]0 %[^\\[]*unfreeze f");
     }
 }
