@@ -138,10 +138,10 @@ public final class TargetMemory {
         return new TargetState.Eased(target.heldBp(), now.minus(failback.stepEvery()), holdDown, Optional.empty());
     }
 
-    /** Whether it has a lasting partial fault, and a pin, an earlier weight or an unfinished return has left it too few users for a move. */
+    /** Whether it has a lasting partial fault, and too few users for a move: because of a pin, an earlier weight, an unfinished return or a single answer. */
     private boolean keptSmall(Target target) {
         return target.is(Verdict.State.DEGRADED)
-                && (target.heldBp() > 0 || emptiedByPin(target))
+                && (target.heldBp() > 0 || entitled(target))
                 && afterBp(target) == target.heldBp()
                 && target.heldBp() <= target.configuredBp() / 2
                 && wouldLoseUsers(target)
@@ -161,9 +161,12 @@ public final class TargetMemory {
                                 && TargetComparison.gains(target.verdict(), other.verdict()));
     }
 
-    /** Whether a pin explains why this target has no users. After the pin, it stays empty until it is HEALTHY. */
-    private boolean emptiedByPin(Target target) {
-        return target.weight() > 0 && (situation.pinned(target.region()) || situation.interventionEnded());
+    /** Whether its weight would give it users: with one answer, only if it is preferred to the present one. */
+    private boolean entitled(Target target) {
+        return target.weight() > 0
+                && (!situation.oneAnswer()
+                        || target.others()
+                                .anyMatch(other -> other.heldBp() > 0 && Target.PREFERRED.compare(target, other) > 0));
     }
 
     /** Whether a partial fault is a relapse. A CDN that fails only under load looks healthy as soon as it has no users. */
@@ -261,9 +264,7 @@ public final class TargetMemory {
     /** Whether it may get more users when the measured demand falls. */
     private boolean keptSmallByDemand(Target target) {
         CapacityLimits limits = situation.limits();
-        boolean entitled = !situation.oneAnswer()
-                || target.others().anyMatch(other -> other.heldBp() > 0 && Target.PREFERRED.compare(target, other) > 0);
-        return entitled
+        return entitled(target)
                 && target.heldBp() < target.configuredBp()
                 && limits.of(target).stream().anyMatch(limits::drifts);
     }

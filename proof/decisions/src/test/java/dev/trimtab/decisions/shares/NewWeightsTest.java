@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What new weights wait for, and what they do not wait for. */
 class NewWeightsTest {
@@ -104,5 +106,21 @@ class NewWeightsTest {
                 42m weight b 150
                 end 43m
                 """)).containsEntry("b", 7_500);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"20m weight b 200, a", "20m fail a 100% *, c"})
+    void a_restart_does_not_give_the_one_answer_to_a_cdn_with_lasting_errors(String event, String answer) {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=30
+                edge c weight=20
+                provider dns1 rfc2136
+                1m fail b 10%% *
+                %s
+                25m restart
+                seed 3
+                end 30m
+                """.formatted(event))).containsOnlyKeys(answer);
     }
 }
