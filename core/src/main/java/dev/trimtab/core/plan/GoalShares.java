@@ -131,11 +131,11 @@ record GoalShares(Situation situation, Plan plan, boolean limited, boolean enoug
                                 && !target.returns().healthyEnough()));
     }
 
-    /** Whether no users can return yet, while an origin or a standby serves them: others should have them until then. */
+    /** Whether no users can return soon, while an origin or a standby serves them: others should have them until then. */
     private static boolean returnsLate(Target target) {
         return target.state() instanceof TargetState.Away
                 && !target.standsIn()
-                && (!target.returns().over(target.state()) || holdsUpAnother(target))
+                && (!target.returns().beginsSoon() || holdsUpAnother(target))
                 && target.situation().anyStandsIn(target.region());
     }
 

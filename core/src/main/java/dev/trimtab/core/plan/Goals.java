@@ -333,10 +333,11 @@ final class Goals {
                                 .plan());
     }
 
-    /** The share with which a return ends. An origin without a weight gets users only from a failing or full target. */
+    /** The share with which a return ends. A target without weight gets users only from a failing or full one, and a standby from an origin. */
     int fullBp(Target to) {
         int planned = to.shareIn(shares().plan());
-        return to.edge() || to.weight() > 0 ? planned : Math.min(planned, to.warmBp());
+        boolean relievesOrigin = to.edge() && situation.originStandsIn(to.region());
+        return to.weight() > 0 || relievesOrigin ? planned : Math.min(planned, to.warmBp());
     }
 
     private boolean arrived(RegionId region) {

@@ -314,6 +314,15 @@ final class ReturnConditions {
                         .isPresent();
     }
 
+    /** Whether its hold-down is over, or its return begins within one pause between steps. */
+    boolean beginsSoon() {
+        return over(target.state())
+                || target.state()
+                        .returnsAt()
+                        .filter(at -> situation.reached(at.minus(failback.stepEvery())) && expected())
+                        .isPresent();
+    }
+
     /** Whether no hold-down keeps users away: it is over, or ends early because the others are worse. */
     boolean pastHoldDown() {
         return target.rested() || over(target.state());

@@ -294,4 +294,32 @@ class StandbysTest {
                 .extracting(Trace.Answer::region)
                 .containsOnly("de");
     }
+
+    @Test
+    void the_one_answer_skips_a_cdn_whose_hold_down_ends_just_before_that_of_a_better_one() {
+        assertThat(allShares("""
+                edge a weight=70
+                edge b weight=30
+                edge c
+                provider dns1 rfc2136
+                1m fail a 100% *
+                1m fail b 100% *
+                5m fail b 0% *
+                5m20s fail a 0% *
+                end 30m
+                """)).containsExactly(Map.of("a", 10_000), Map.of("c", 10_000), Map.of("a", 10_000));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"2m fail b 100% *;3m fail b 0% *", "2m drain d b * until 3m"})
+    void users_do_not_return_from_one_healthy_standby_to_another(String events) {
+        assertThat(lastShares("""
+                edge a weight=100
+                edge b
+                edge c
+                1m fail a 100%% *
+                %s
+                end 35m
+                """.formatted(events.replace(';', '\n')))).containsOnlyKeys("c");
+    }
 }
