@@ -380,7 +380,9 @@ record PartialMoves(Situation situation, RegionId region, Planner.Refused refuse
             Guard failsToo = to -> Guard.when(
                     !to.usable(),
                     () -> to + " has errors, too, probably from its origin (" + to.healthInNumbers() + ")");
-            return failsToo.and(certainlyBetterThan(from))
+            Guard excluded = destinations()::excluded;
+            return failsToo.and(excluded)
+                    .and(certainlyBetterThan(from))
                     .reasonsAgainst(from.others().filter(to -> suitable(from, to) || to.is(Verdict.State.ORIGIN_FAULT)))
                     .or(() -> Optional.of("no other CDN, and no origin with a weight, is known to work"));
         }

@@ -493,4 +493,17 @@ class PartialFaultsTest {
                 end 32m
                 """)).containsEntry("a", 1_000);
     }
+
+    @Test
+    void the_reason_for_staying_names_the_drain_of_the_other_cdn() {
+        assertThat(run("""
+                edge a weight=70
+                edge b weight=30
+                1m drain d b * until 40m
+                2m fail a 30% *
+                end 8m
+                """).why().toString())
+                .contains("a is degraded and keeps 100 %: b works, but may take no users (it is drained)")
+                .doesNotContain("once it has worked");
+    }
 }
