@@ -691,10 +691,16 @@ final class Blockers {
     }
 
     private Blocker nothingHealthy() {
+        String gates = name.spec().targets().stream()
+                .flatMap(one -> Optional.ofNullable(round.gates().get(one.cdn()))
+                        .filter(gate -> !gate.passable())
+                        .map(gate -> Sentence.BEHIND_GATE.with("cdn", one.cdn(), "state", gate.sentence()) + ". ")
+                        .stream())
+                .collect(Collectors.joining());
         return new Blocker(
                 Kind.NOTHING_HEALTHY,
                 "",
-                Sentence.ALL_FAIL.with("suspects", suspects().text()),
+                gates + Sentence.ALL_FAIL.with("suspects", suspects().text()),
                 Remedy.Look.explain(name.spec().name()));
     }
 

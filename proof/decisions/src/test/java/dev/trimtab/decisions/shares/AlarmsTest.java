@@ -315,4 +315,29 @@ class AlarmsTest {
                 end 17m
                 """)).containsPattern("a fails about [45]0 %[^\\[]*unfreeze f");
     }
+
+    @Test
+    void an_outage_of_a_second_cdn_raises_its_own_alarm() {
+        assertThat(alarms("""
+                edge a weight=50
+                edge b weight=50
+                origin o
+                10s automation recommend
+                1m fail a 100% *
+                2m approve
+                5m fail b 100% *
+                end 6m
+                """)).contains("a has failed", "b has failed");
+    }
+
+    @Test
+    void an_alarm_names_the_gate_that_does_not_open() {
+        assertThat(alarms("""
+                edge a weight=100
+                origin o gate
+                1m gates refuse
+                2m fail a 100% *
+                end 3m
+                """)).contains("o may fail only because of its gate: the gate did not open");
+    }
 }
