@@ -16,7 +16,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -100,18 +99,10 @@ record DepartureSteps(
         };
     }
 
-    /**
-     * Whether all who leave in its region may go there. Otherwise they would pass their guard by way of a full target. An origin is
-     * the same server in all regions, so a doubt elsewhere counts, too.
-     */
-    private boolean allWhoLeaveMayUse(Target to, List<Users> leaving) {
-        Predicate<Users> doubtsCount = users -> {
-            Target there = situation.target(users.region(), to.cdn());
-            return users.region().equals(to.region())
-                    || (!to.edge() && users.mayMove() && there.usable() && !there.drained());
-        };
+    /** Whether all who leave in its region may go there. Otherwise they would pass their guard by way of a full target. */
+    private static boolean allWhoLeaveMayUse(Target to, List<Users> leaving) {
         return leaving.stream()
-                .filter(doubtsCount)
+                .filter(users -> users.region().equals(to.region()))
                 .allMatch(users -> users.to().cdns().contains(to.cdn()));
     }
 

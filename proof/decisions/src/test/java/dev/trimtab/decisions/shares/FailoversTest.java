@@ -519,18 +519,4 @@ class FailoversTest {
                 end 30m
                 """)).containsOnlyKeys("a");
     }
-
-    @Test
-    void another_region_makes_no_room_at_an_origin_that_must_wait() {
-        assertThat(allShares("""
-                region default 60%
-                region de 40%
-                edge a weight=default:50,de:0
-                edge b weight=default:50,de:100 capacity=70%
-                origin o
-                1m fail a 50% *
-                1m fail o 50% *
-                end 5m
-                """)).noneMatch(shares -> shares.containsKey("o"));
-    }
 }
