@@ -135,8 +135,13 @@ record GoalShares(Situation situation, Plan plan, boolean limited, boolean enoug
     private static boolean returnsLate(Target target) {
         return target.state() instanceof TargetState.Away
                 && !target.standsIn()
-                && (!target.returns().beginsSoon() || holdsUpAnother(target))
+                && (!(target.returns().over(target.state()) || worthWaitingFor(target)) || holdsUpAnother(target))
                 && target.situation().anyStandsIn(target.region());
+    }
+
+    /** With one answer, all users would move twice if another CDN took them just before this one's return. */
+    private static boolean worthWaitingFor(Target target) {
+        return target.situation().oneAnswer() && target.returns().beginsWithin(Situation.MORE_AFTER);
     }
 
     /** Whether a signal or a network holds its return, while another edge could be the one answer now. */

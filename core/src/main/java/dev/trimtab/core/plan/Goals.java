@@ -333,11 +333,16 @@ final class Goals {
                                 .plan());
     }
 
-    /** The share with which a return ends. A target without weight gets users only from a failing or full one, and a standby from an origin. */
+    /** The share with which a return ends. Without a weight, that is its warm share, unless it is a standby that others need. */
     int fullBp(Target to) {
         int planned = to.shareIn(shares().plan());
-        boolean relievesOrigin = to.edge() && situation.originStandsIn(to.region());
-        return to.weight() > 0 || relievesOrigin ? planned : Math.min(planned, to.warmBp());
+        return to.weight() > 0 || (to.edge() && !wellServedElsewhere(to)) ? planned : Math.min(planned, to.warmBp());
+    }
+
+    /** Whether the users whom a standby would get are on another one that is just as good. */
+    private static boolean wellServedElsewhere(Target standby) {
+        List<Target> serving = standby.others().filter(Target::standsIn).toList();
+        return !serving.isEmpty() && serving.stream().allMatch(other -> other.availableEdge() && other.faultless());
     }
 
     private boolean arrived(RegionId region) {

@@ -314,13 +314,13 @@ final class ReturnConditions {
                         .isPresent();
     }
 
-    /** Whether its hold-down is over, or its return begins within one pause between steps. */
-    boolean beginsSoon() {
-        return over(target.state())
-                || target.state()
-                        .returnsAt()
-                        .filter(at -> situation.reached(at.minus(failback.stepEvery())) && expected())
-                        .isPresent();
+    /** Whether its hold-down ends within this time, and nothing else will hold its return then. */
+    boolean beginsWithin(Duration time) {
+        return target.state()
+                .returnsAt()
+                .filter(at -> situation.reached(at.minus(time)) && expected())
+                .filter(at -> failback.window().map(window -> window.openAt(at)).orElse(true))
+                .isPresent();
     }
 
     /** Whether no hold-down keeps users away: it is over, or ends early because the others are worse. */

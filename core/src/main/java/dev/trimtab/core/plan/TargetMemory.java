@@ -141,7 +141,7 @@ public final class TargetMemory {
     /** Whether it has a lasting partial fault, and too few users for a move: because of a pin, an earlier weight, an unfinished return or a single answer. */
     private boolean keptSmall(Target target) {
         return target.is(Verdict.State.DEGRADED)
-                && (target.heldBp() > 0 || entitled(target))
+                && (target.heldBp() > 0 || dueForUsers(target))
                 && afterBp(target) == target.heldBp()
                 && target.heldBp() <= target.configuredBp() / 2
                 && wouldLoseUsers(target)
@@ -162,7 +162,7 @@ public final class TargetMemory {
     }
 
     /** Whether its weight would give it users: with one answer, only if it is preferred to the present one. */
-    private boolean entitled(Target target) {
+    private boolean dueForUsers(Target target) {
         return target.weight() > 0
                 && (!situation.oneAnswer()
                         || target.others()
@@ -252,10 +252,10 @@ public final class TargetMemory {
         return target.returns().heldAfterFault() && gainsOnceInUse(target);
     }
 
-    /** A standby gets its warm share, and the users of an origin. Other targets get users of one whose own return waits. */
+    /** A standby gets its warm share, and the users of an origin or of another standby. Other targets get users of one whose own return waits. */
     private boolean gainsOnceInUse(Target target) {
         if (target.standby()) {
-            return target.warmBp() > 0 || situation.originStandsIn(target.region());
+            return target.warmBp() > 0 || target.others().anyMatch(Target::standsIn);
         }
         return keptSmallByDemand(target)
                 || (target.heldBp() > 0 && Goals.of(situation).belowReachableShare(target));
@@ -264,7 +264,7 @@ public final class TargetMemory {
     /** Whether it may get more users when the measured demand falls. */
     private boolean keptSmallByDemand(Target target) {
         CapacityLimits limits = situation.limits();
-        return entitled(target)
+        return dueForUsers(target)
                 && target.heldBp() < target.configuredBp()
                 && limits.of(target).stream().anyMatch(limits::drifts);
     }

@@ -322,4 +322,40 @@ class StandbysTest {
                 end 35m
                 """.formatted(events.replace(';', '\n')))).containsOnlyKeys("c");
     }
+
+    @ParameterizedTest
+    @CsvSource({
+        "settings default, 10m signal c 30%, true",
+        "settings default failback=manual, 30m ending c, false",
+        "settings default failback=manual, 30m slow c 300% *, false"
+    })
+    void a_recovered_standby_replaces_a_worse_one_only_with_a_return(String settings, String event, boolean returns) {
+        assertThat(lastShares("""
+                %s
+                edge a weight=100
+                edge b
+                edge c
+                1m fail a 100%% *
+                2m fail b 100%% *
+                3m fail b 0%% *
+                %s
+                end 40m
+                """.formatted(settings, event)).containsKey("b")).isEqualTo(returns);
+    }
+
+    @Test
+    void the_one_answer_does_not_wait_for_a_hold_down_that_ends_after_the_window() {
+        assertThat(lastShares("""
+                settings default failback=window windowFrom=0 windowTo=26
+                edge a weight=70
+                edge b weight=30
+                origin o
+                provider dns1 rfc2136
+                1m fail a 100% *
+                1m fail b 100% *
+                5m fail b 0% *
+                6m fail a 0% *
+                end 30m
+                """)).containsOnlyKeys("b");
+    }
 }
