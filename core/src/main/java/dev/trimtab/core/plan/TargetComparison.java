@@ -289,10 +289,14 @@ public final class TargetComparison {
         return target.state().usable() && ratio >= MANY && !over;
     }
 
-    /** Whether a target fails, or a fifth of its recent probes did and that is not certainly over. Lucky probes do not change this. */
+    /**
+     * Whether a target fails, or a fifth of its recent probes did, in several networks, and that is not certainly over. Lucky probes do
+     * not change this.
+     */
     public static boolean keepsFailing(Verdict target) {
-        double ratio = target.evidence().window().ratio();
-        return target.state().fails() || (ratio >= LARGE && !certainlyOver(target.evidence(), ratio));
+        Evidence evidence = target.evidence();
+        double ratio = evidence.window().ratio();
+        return target.state().fails() || (ratio >= LARGE && !inOneNetwork(evidence) && !certainlyOver(evidence, ratio));
     }
 
     /** Whether many of the present probes failed, and no more than the {@link Evidence#last} ones have passed since. */
@@ -405,11 +409,15 @@ public final class TargetComparison {
     static boolean staysFarWorse(Verdict target, Verdict other) {
         Evidence own = target.evidence();
         ProbeCounts window = own.window();
-        boolean oneNetwork = own.failingNetworks().size() == 1
-                && own.failingNetworks().values().stream()
-                        .allMatch(network -> network.failed() > ONE_NETWORK_PART * window.failed());
-        boolean inWindow = window.ratio() - other.evidence().window().ratio() >= LARGE && !oneNetwork;
+        boolean inWindow = window.ratio() - other.evidence().window().ratio() >= LARGE && !inOneNetwork(own);
         return (inWindow || large(target, other)) && !certainlyOver(own, Math.max(LARGE, window.ratio()));
+    }
+
+    private static boolean inOneNetwork(Evidence evidence) {
+        return evidence.failingNetworks().size() == 1
+                && evidence.failingNetworks().values().stream()
+                        .allMatch(network -> network.failed()
+                                > ONE_NETWORK_PART * evidence.window().failed());
     }
 
     private static boolean certainlyOver(Evidence evidence, double ratio) {

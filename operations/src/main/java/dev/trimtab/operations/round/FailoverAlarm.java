@@ -1,7 +1,6 @@
 package dev.trimtab.operations.round;
 
 import dev.trimtab.core.event.Event;
-import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.SteeredName;
 import dev.trimtab.core.port.EventSink;
 import dev.trimtab.core.spec.Spec;
@@ -16,7 +15,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
@@ -37,9 +35,6 @@ final class FailoverAlarm {
     private final EventSink events;
     private final TreeSet<SteeredName> failing = new TreeSet<>();
     private final Map<String, BlockedFailover> reported = new TreeMap<>();
-    /** The CDNs that the events about a reported cause have named. An outage of another one needs its own event. */
-    private final Map<String, Set<CdnId>> named = new TreeMap<>();
-
     private Instant asked = Instant.EPOCH;
 
     FailoverAlarm(EventSink events) {
@@ -73,8 +68,9 @@ final class FailoverAlarm {
                 .filter(BlockedFailover::pages)
                 .forEach(one -> blocked.putIfAbsent(one.blocker().key(), one));
         blocked.forEach((cause, one) -> {
-            reported.put(cause, one);
-            if (named.computeIfAbsent(cause, added -> new TreeSet<>()).addAll(one.cdns())) {
+            BlockedFailover was = reported.put(cause, one);
+            // A new outage may begin before the alarm about the last one has ended.
+            if (was == null || (one.since().isAfter(was.at()) && !was.goesOnIn(round))) {
                 events.accept(event(Event.Type.FAILOVER_BLOCKED, one, one.sentence(), now));
             }
         });
@@ -86,7 +82,6 @@ final class FailoverAlarm {
             }
             return over;
         });
-        named.keySet().retainAll(reported.keySet());
     }
 
     /** The time between two checks. */

@@ -119,7 +119,7 @@ final class Blockers {
                 .lastMove()
                 .filter(last -> last.sources().contains(new TargetStates.Key(impact.region(), target)))
                 .flatMap(blockers::heldMove);
-        return Stream.concat(ofLastProposal.stream(), blockers.move(impact, blockers.working()).stream());
+        return Stream.concat(ofLastProposal.stream(), blockers.move(impact, blockers.withoutLastingErrors()).stream());
     }
 
     /** What stops every write of a name. */
@@ -560,8 +560,8 @@ final class Blockers {
                         .map(why -> Times.in(why, round.at()))
                         .orElseGet(() -> Sentence.UNPROVEN.with("cdn", Phrases.cdns(usable))),
                 new Remedy.Drain(target, "", Sentence.IF_ANOTHER_WORKS.text()));
-        // The next probes may bring the proof, but a freeze would still keep the users.
-        return freeze().filter(any -> !working().isEmpty()).orElse(unproven);
+        // The next probes may prove a target without errors, but a freeze would still keep the users.
+        return freeze().filter(any -> !withoutLastingErrors().isEmpty()).orElse(unproven);
     }
 
     /** A pin that a safety rule holds keeps nobody anywhere, but an older one may. */
@@ -693,7 +693,7 @@ final class Blockers {
     private Blocker nothingHealthy() {
         String gates = name.spec().targets().stream()
                 .flatMap(one -> Optional.ofNullable(round.gates().get(one.cdn()))
-                        .filter(gate -> !gate.passable())
+                        .filter(gate -> !gate.passable() && drain(one.cdn()).isEmpty())
                         .map(gate -> Sentence.BEHIND_GATE.with("cdn", one.cdn(), "state", gate.sentence()) + ". ")
                         .stream())
                 .collect(Collectors.joining());
@@ -719,8 +719,8 @@ final class Blockers {
         return others(Verdict.State.HEALTHY, Verdict.State.DEGRADED);
     }
 
-    /** The same without those that are usable only between their errors. */
-    private List<CdnId> working() {
+    /** The other usable targets, except those that are usable only between their errors. */
+    private List<CdnId> withoutLastingErrors() {
         return usable().stream().filter(cdn -> !keepsFailing(cdn)).toList();
     }
 

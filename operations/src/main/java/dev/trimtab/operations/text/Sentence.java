@@ -69,7 +69,7 @@ public enum Sentence {
     FULL("{cdn} cannot take more users{reason}"),
     UNPROVEN("Nothing proves that {cdn} would do better"),
     MOVED_IN_VAIN("{cdn} failed after taking the users of {source}, whose probe may be wrong"),
-    BEHIND_GATE("{cdn} may fail only because of its gate: {state}"),
+    BEHIND_GATE("The gate of {cdn} may be why its probes fail: {state}"),
     ALL_FAIL("Check what they share: {suspects}"),
     CHECK_CERTIFICATES("the certificates, or the agents' CA certificates and clocks"),
     CHECK_RESOLVERS("the names in DNS, or the agents' resolvers"),

@@ -338,6 +338,19 @@ class AlarmsTest {
                 1m gates refuse
                 2m fail a 100% *
                 end 3m
-                """)).contains("o may fail only because of its gate: the gate did not open");
+                """)).contains("The gate of o may be why its probes fail: the gate did not open");
+    }
+
+    @Test
+    void errors_in_one_network_keep_no_alarm_open() {
+        assertThat(alarms("""
+                edge a weight=50
+                edge b weight=50
+                0s freeze f everything until 1h
+                1m fail a 100% *
+                3m fail a 0% *
+                3m fail a 100% * only=network
+                end 15m
+                """)).contains("failover.unblocked");
     }
 }
