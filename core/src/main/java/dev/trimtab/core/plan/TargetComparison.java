@@ -290,13 +290,14 @@ public final class TargetComparison {
     }
 
     /**
-     * Whether a target fails, or a fifth of its recent probes did, in several networks, and that is not certainly over. Lucky probes do
-     * not change this.
+     * Whether a target fails, or a fifth of its recent probes did, in several networks, and that is not over. Lucky probes do not
+     * change this.
      */
     public static boolean keepsFailing(Verdict target) {
         Evidence evidence = target.evidence();
         double ratio = evidence.window().ratio();
-        return target.state().fails() || (ratio >= LARGE && !inOneNetwork(evidence) && !certainlyOver(evidence, ratio));
+        boolean inWindow = ratio >= LARGE && !certainlyOver(evidence, ratio);
+        return target.state().fails() || ((inWindow || errorsGoOn(target)) && !inOneNetwork(evidence));
     }
 
     /** Whether many of the present probes failed, and no more than the {@link Evidence#last} ones have passed since. */

@@ -353,4 +353,20 @@ class AlarmsTest {
                 end 15m
                 """)).contains("failover.unblocked");
     }
+
+    @Test
+    void the_first_minutes_of_intermittent_errors_raise_one_alarm() {
+        assertThat(alarms("""
+                edge a weight=50
+                edge b weight=50
+                edge c weight=50
+                edge d weight=50
+                1m fail a 40% *
+                1m fail b 40% *
+                1m fail c 40% *
+                1m fail d 40% *
+                seed 2
+                end 5m
+                """)).containsOnlyOnce("failover.blocked");
+    }
 }
