@@ -414,6 +414,14 @@ public final class TargetComparison {
         return (inWindow || large(target, other)) && !certainlyOver(own, Math.max(LARGE, window.ratio()));
     }
 
+    /** Whether a DEGRADED target may be far worse than a healthy one. After a restart, too few probes are known to rule that out. */
+    public static boolean mayBeFarWorse(Verdict target, Verdict other) {
+        return target.state() == Verdict.State.DEGRADED
+                && !target.slowOnly()
+                && other.state() == Verdict.State.HEALTHY
+                && (target.evidence().window().probes() < LOOKS_MIN || staysFarWorse(target, other));
+    }
+
     private static boolean inOneNetwork(Evidence evidence) {
         return evidence.failingNetworks().size() == 1
                 && evidence.failingNetworks().values().stream()

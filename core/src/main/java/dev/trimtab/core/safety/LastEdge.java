@@ -85,7 +85,9 @@ public final class LastEdge {
                     && (situation.targetStates().failedBefore(verdict, drain)
                             || (situation.failsWhereKnown(region, cdn)
                                     && !situation.failsWhereKnown(region, drain.cdn()))
-                            || (others.contains(cdn) && TargetComparison.farWorse(verdict, own)));
+                            || (others.contains(cdn)
+                                    && (TargetComparison.farWorse(verdict, own)
+                                            || notRecovered(verdict, own, situation))));
         };
         if (failed.test(drain.cdn())
                 || others.stream()
@@ -130,10 +132,22 @@ public final class LastEdge {
         if (situation.failsWhereKnown(verdict.region(), verdict.target().cdn())) {
             return Optional.of(" has no verdict here, and is unhealthy wherever it has one");
         }
-        return situation.targetStates().mayStillFail(verdict)
-                ? Optional.of(" has not been seen to work since it failed")
-                : Optional.of(" has many errors")
-                        .filter(any ->
-                                TargetComparison.hasManyErrors(verdict) || TargetComparison.farWorse(verdict, drained));
+        if (situation.targetStates().mayStillFail(verdict)) {
+            return Optional.of(" has not been seen to work since it failed");
+        }
+        if (TargetComparison.hasManyErrors(verdict) || TargetComparison.farWorse(verdict, drained)) {
+            return Optional.of(" has many errors");
+        }
+        return Optional.of(" has not recovered since users left it")
+                .filter(any -> notRecovered(verdict, drained, situation));
+    }
+
+    /** Whether users left an edge because of a fault that goes on. Less proof is then needed that it is far worse than the drained one. */
+    private static boolean notRecovered(Verdict edge, Verdict drained, Situation situation) {
+        TargetState state =
+                situation.targetStates().of(edge.region(), edge.target().cdn()).state();
+        return state instanceof TargetState.Away away
+                && away.cleanSince().isEmpty()
+                && TargetComparison.mayBeFarWorse(edge, drained);
     }
 }

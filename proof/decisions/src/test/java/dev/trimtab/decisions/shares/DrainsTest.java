@@ -634,4 +634,19 @@ class DrainsTest {
                 end 8m
                 """)).containsOnlyKeys("s");
     }
+
+    @ParameterizedTest
+    @CsvSource({"30, 20m5s, a", "30, 20m20s, a", "30, 21m, a", "0, 21m, b"})
+    void a_restart_lets_no_drain_send_users_to_the_errors_that_they_left(int errors, String at, String serving) {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50
+                1m fail b 30%% *
+                10m fail b %d%% *
+                20m restart
+                %s drain d a * until 50m
+                seed 7
+                end 25m
+                """.formatted(errors, at))).containsOnlyKeys(serving);
+    }
 }
