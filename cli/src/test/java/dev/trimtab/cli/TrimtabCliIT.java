@@ -100,7 +100,7 @@ class TrimtabCliIT {
         assertThat(sentence("status"))
                 .startsWith(
                         "ALARM  No agent can probe east of www.steer.example.com and 1 more: 10.1.2.3 is not a public"
-                                + " address; allow its network. Trimtab would miss a failure there.");
+                                + " address; allow its network. Trimtab would miss its failure.");
         CommandResult checked = run("status", "--check");
         assertThat(checked.exit()).isEqualTo(11);
         assertThat(checked.err())

@@ -460,7 +460,7 @@ class ActiveAlertsTest {
         run(Duration.ofMinutes(1));
 
         assertThat(received()).containsExactly("lever-lost/dns begun", "lever-lost/dns ended");
-        assertThat(notifications.getLast().alert().sentence()).isEqualTo("provider dns has no steered names any more");
+        assertThat(notifications.getLast().alert().sentence()).isEqualTo("provider dns has no steered names left");
     }
 
     @Test

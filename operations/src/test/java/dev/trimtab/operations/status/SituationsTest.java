@@ -438,7 +438,7 @@ class SituationsTest {
                             stage.run(90);
                         },
                         "Somebody changed the records of www at provider dns at 10:01:02 UTC, and Trimtab restored them",
-                        "to keep such a change, first run `trimtab release www`"),
+                        "to keep such changes, first run `trimtab release www`"),
                 new Situation(
                         "the CDN that works is too small",
                         stage -> {
@@ -1355,7 +1355,7 @@ class SituationsTest {
         assertThat(shortened(
                         ActiveProblems.sentences(foreign, adopted, foreign.at()).getFirst()))
                 .isEqualTo("No user of www is known to get errors. Users get edge-a 100 %. DNS has changed, but their"
-                        + " resolvers still have the old answer, the last ones until 10:01:04 UTC. DNS now answers"
+                        + " resolvers cache the old answer, the last ones until 10:01:04 UTC. DNS now answers"
                         + " edge-a 50 %, edge-b 50 %.");
     }
 

@@ -51,7 +51,7 @@ final class SteeredSite implements AutoCloseable {
     /** Forty clients see a share of one half with this error at most, except once in a thousand times. */
     private static final double ABOUT = 0.27;
 
-    /** How old the numbers of the status can be when resolvers still have the old answer. */
+    /** How old the numbers of the status can be when resolvers cache the old answer. */
     private static final Duration JUST_NOW = Duration.ofSeconds(2);
 
     private static final Pattern ERRORS =

@@ -338,7 +338,7 @@ class AlarmsTest {
                 1m gates refuse
                 2m fail a 100% *
                 end 3m
-                """)).contains("The gate of o may be why its probes fail: the gate did not open");
+                """)).contains("o's gate may block its probes: the gate did not open");
     }
 
     @Test
