@@ -333,7 +333,7 @@ final class Goals {
                                 .plan());
     }
 
-    /** The share with which a return ends. Without a weight, that is its warm share, unless it is a standby that others need. */
+    /** The share with which a return ends. Without a weight, that is its warm share; a standby also takes users of origins and of worse standbys. */
     int fullBp(Target to) {
         int planned = to.shareIn(shares().plan());
         return to.weight() > 0 || (to.edge() && !wellServedElsewhere(to)) ? planned : Math.min(planned, to.warmBp());

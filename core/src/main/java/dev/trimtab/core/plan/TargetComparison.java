@@ -296,8 +296,7 @@ public final class TargetComparison {
     public static boolean keepsFailing(Verdict target) {
         Evidence evidence = target.evidence();
         double ratio = evidence.window().ratio();
-        boolean inWindow = ratio >= LARGE && !certainlyOver(evidence, ratio);
-        return target.state().fails() || ((inWindow || errorsGoOn(target)) && !inOneNetwork(evidence));
+        return target.state().fails() || (ratio >= LARGE && !inOneNetwork(evidence) && !certainlyOver(evidence, ratio));
     }
 
     /** Whether many of the present probes failed, and no more than the {@link Evidence#last} ones have passed since. */

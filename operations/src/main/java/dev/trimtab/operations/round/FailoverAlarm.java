@@ -1,6 +1,7 @@
 package dev.trimtab.operations.round;
 
 import dev.trimtab.core.event.Event;
+import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.SteeredName;
 import dev.trimtab.core.port.EventSink;
 import dev.trimtab.core.spec.Spec;
@@ -15,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
@@ -34,8 +36,16 @@ final class FailoverAlarm {
 
     private final EventSink events;
     private final TreeSet<SteeredName> failing = new TreeSet<>();
-    private final Map<String, BlockedFailover> reported = new TreeMap<>();
+    private final Map<String, Open> open = new TreeMap<>();
     private Instant asked = Instant.EPOCH;
+
+    /**
+     * The alarm about one cause.
+     *
+     * @param named the CDNs whose users it has kept so far
+     * @param confirmedAt when it was last known to keep users
+     */
+    private record Open(BlockedFailover last, Set<CdnId> named, Instant confirmedAt) {}
 
     FailoverAlarm(EventSink events) {
         this.events = events;
@@ -53,7 +63,7 @@ final class FailoverAlarm {
 
     void raise(RoundView round) {
         Instant now = round.at();
-        boolean nothing = failing.isEmpty() && reported.isEmpty();
+        boolean nothing = failing.isEmpty() && open.isEmpty();
         if (nothing
                 || (!now.isBefore(asked)
                         && now.isBefore(asked.plus(pause(round.names().size(), failing.size()))))) {
@@ -68,20 +78,26 @@ final class FailoverAlarm {
                 .filter(BlockedFailover::pages)
                 .forEach(one -> blocked.putIfAbsent(one.blocker().key(), one));
         blocked.forEach((cause, one) -> {
-            BlockedFailover was = reported.put(cause, one);
-            // A new outage may begin before the alarm about the last one has ended.
-            if (was == null || (one.since().isAfter(was.at()) && !was.goesOnIn(round))) {
+            Open before = open.get(cause);
+            Set<CdnId> named = new TreeSet<>(before == null ? Set.of() : before.named());
+            boolean anotherCdn = named.addAll(one.cdns());
+            open.put(cause, new Open(one, named, one.at()));
+            if (before == null || (anotherCdn && !one.blocker().noBetterTarget())) {
                 events.accept(event(Event.Type.FAILOVER_BLOCKED, one, one.sentence(), now));
             }
         });
-        reported.entrySet().removeIf(old -> {
-            BlockedFailover was = old.getValue();
-            boolean over = !now.isBefore(was.at().plus(OVER_AFTER)) && !was.goesOnIn(round);
-            if (over) {
+        for (Open alarm : List.copyOf(open.values())) {
+            BlockedFailover was = alarm.last();
+            if (now.isBefore(alarm.confirmedAt().plus(OVER_AFTER))) {
+                continue;
+            }
+            if (was.goesOnIn(round)) {
+                open.put(was.blocker().key(), new Open(was, alarm.named(), now));
+            } else {
+                open.remove(was.blocker().key());
                 events.accept(event(Event.Type.FAILOVER_UNBLOCKED, was, was.unblocked(blocked.values()), now));
             }
-            return over;
-        });
+        }
     }
 
     /** The time between two checks. */

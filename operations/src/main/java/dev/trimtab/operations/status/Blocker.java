@@ -85,6 +85,11 @@ public record Blocker(
         return cause() == Kind.NOTHING_HEALTHY;
     }
 
+    /** Whether it is about all targets: the failure of one more is no news then. */
+    public boolean noBetterTarget() {
+        return kind == Kind.NOTHING_HEALTHY || kind == Kind.NO_PROVEN_DESTINATION;
+    }
+
     /** What keeps the users there, as a part of a sentence. */
     Sentence phrase() {
         return cause().phrase;

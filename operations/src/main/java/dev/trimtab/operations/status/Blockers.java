@@ -108,7 +108,8 @@ final class Blockers {
 
     /**
      * For a target with users that keeps failing, whatever its verdict is at this moment; none for any other target. During
-     * intermittent errors only some rounds propose a move, so what held the last proposal counts, too.
+     * intermittent errors only some rounds propose a move, so what held the last proposal counts, too. An alarm whose
+     * blocker is not among these ends five minutes after its last UNHEALTHY verdict.
      */
     static Stream<Blocker> ofLastingErrors(RoundView round, Impact impact, CdnId target) {
         Blockers blockers = new Blockers(round, impact.name(), impact.region(), target);
@@ -150,7 +151,7 @@ final class Blockers {
         // A decision that writes an operator's move does not show the failover. The next one does.
         return name.decision().writes() && name.decision().move() == Move.OPERATOR
                 ? pin().or(this::freeze)
-                : Optional.of(afterMoveInVain(users, noMove()));
+                : Optional.of(afterMoveInVain(users, noMove(users.answered())));
     }
 
     private Optional<Blocker> move(Impact impact, List<CdnId> better) {
@@ -442,7 +443,7 @@ final class Blockers {
         boolean asked = drain(target).isPresent();
         return unwritable()
                 .or(() -> wantedBp() > 0 ? drained(usable()) : Optional.empty())
-                .or(() -> wantedBp() >= users.plannedBp() ? Optional.of(noMove()) : Optional.empty())
+                .or(() -> wantedBp() >= users.plannedBp() ? Optional.of(noMove(users.answered())) : Optional.empty())
                 .or(() -> name.decision().heldBy().filter(any -> asked).map(this::rule))
                 .orElseGet(this::onlyOnRequest)
                 .observed();
@@ -537,13 +538,14 @@ final class Blockers {
     }
 
     /** The planner keeps the users on the target. */
-    private Blocker noMove() {
+    private Blocker noMove(AnsweredShares answered) {
         List<CdnId> usable = usable();
-        return pin().or(() -> drained(usable)).orElseGet(() -> usable.isEmpty() ? noneWorks() : plannersReason(usable));
+        return pin().or(() -> drained(usable))
+                .orElseGet(() -> usable.isEmpty() ? noneWorks() : plannersReason(usable, answered));
     }
 
     /** If the planner has targets for the users, only their capacity keeps them. */
-    private Blocker plannersReason(List<CdnId> usable) {
+    private Blocker plannersReason(List<CdnId> usable, AnsweredShares answered) {
         Planner.Failover failover = Planner.Failover.of(name.situation(round), region, target);
         List<CdnId> full = usable.stream().filter(failover.to()::contains).toList();
         if (!full.isEmpty()) {
@@ -560,8 +562,9 @@ final class Blockers {
                         .map(why -> Times.in(why, round.at()))
                         .orElseGet(() -> Sentence.UNPROVEN.with("cdn", Phrases.cdns(usable))),
                 new Remedy.Drain(target, "", Sentence.IF_ANOTHER_WORKS.text()));
-        // The next probes may prove a target without errors, but a freeze would still keep the users.
-        return freeze().filter(any -> !withoutLastingErrors().isEmpty()).orElse(unproven);
+        // The next probes may prove a target that has room and no errors, but a freeze would still keep the users.
+        return freeze().filter(any -> withoutLastingErrors().stream().anyMatch(cdn -> hasRoom(cdn, answered)))
+                .orElse(unproven);
     }
 
     /** A pin that a safety rule holds keeps nobody anywhere, but an older one may. */

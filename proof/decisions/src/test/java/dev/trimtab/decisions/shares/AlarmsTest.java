@@ -369,4 +369,41 @@ class AlarmsTest {
                 end 5m
                 """)).containsOnlyOnce("failover.blocked");
     }
+
+    @Test
+    void each_run_of_intermittent_errors_is_the_same_outage() {
+        assertThat(alarms("""
+                edge a weight=100
+                origin o gate
+                0s freeze f everything until 2h
+                1m fail a 60% *
+                seed 2
+                end 30m
+                """)).containsOnlyOnce("failover.blocked");
+    }
+
+    @Test
+    void an_open_alarm_does_not_hide_the_outage_of_another_cdn() {
+        assertThat(alarms("""
+                edge a weight=50
+                edge b weight=50
+                edge c weight=50
+                0s freeze f everything until 2h
+                1m fail a 100% *
+                3m fail a 25% *
+                20m fail b 100% *
+                end 21m
+                """)).contains("b has failed");
+    }
+
+    @Test
+    void an_alarm_does_not_blame_a_freeze_if_no_cdn_has_room() {
+        assertThat(alarms("""
+                edge a weight=50
+                edge b weight=50 capacity=50%
+                0s freeze f everything until 2h
+                1m fail a 40% *
+                end 25m
+                """)).contains("failover.blocked").doesNotContain("unfreeze");
+    }
 }
