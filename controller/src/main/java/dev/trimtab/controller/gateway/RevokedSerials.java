@@ -27,6 +27,8 @@ final class RevokedSerials {
     private Optional<Stamp> seen = Optional.empty();
     private boolean unreadableBefore;
     private Set<BigInteger> serials = Set.of();
+    /** Replaces {@link #serials} once the file is found unchanged: while it is rewritten, it is empty or incomplete for a moment. */
+    private Set<BigInteger> lastRead = Set.of();
 
     RevokedSerials(Path file) {
         this.file = file;
@@ -39,7 +41,9 @@ final class RevokedSerials {
             BasicFileAttributes attributes = Files.readAttributes(file, BasicFileAttributes.class);
             Optional<Stamp> now = Optional.of(
                     new Stamp(attributes.lastModifiedTime(), attributes.size(), String.valueOf(attributes.fileKey())));
-            if (!now.equals(seen)) {
+            if (now.equals(seen)) {
+                serials = lastRead;
+            } else {
                 seen = now;
                 read(problems);
             }
@@ -79,9 +83,9 @@ final class RevokedSerials {
                         + ": must be a serial number in hexadecimal; earlier revocations stay in force");
             }
         }
-        if (!problems.isEmpty()) {
-            fresh.addAll(serials);
-        }
+        Set<BigInteger> listed = Set.copyOf(fresh);
+        fresh.addAll(serials);
         serials = Set.copyOf(fresh);
+        lastRead = problems.isEmpty() ? listed : serials;
     }
 }
