@@ -123,16 +123,23 @@ record DepartureSteps(
 
     /**
      * Only errors and the last day of a contract are reasons to fill a reserve: other users would have to free it. While another
-     * edge is full, only many errors are.
+     * edge is full, only many errors are. With one answer, only those and the last day are worth overloading the origin with cache misses.
      */
     private CapacityLimits.Use use(List<Users> leaving) {
-        boolean minor = why == Why.RELIEF
-                && !situation.oneAnswer()
-                && leaving.stream()
-                        .filter(Users::mayMove)
-                        .map(Users::source)
-                        .allMatch(from -> !from.lastDayBegun() && (!from.failsPartly() || relievesFullEdge(from)));
-        return minor ? CapacityLimits.Use.WITH_RESERVE : situation.use();
+        boolean minor =
+                why == Why.RELIEF && leaving.stream().filter(Users::mayMove).allMatch(this::canWait);
+        if (!minor) {
+            return situation.use();
+        }
+        return situation.oneAnswer() ? CapacityLimits.Use.NORMAL : CapacityLimits.Use.WITH_RESERVE;
+    }
+
+    private boolean canWait(Users users) {
+        Target from = users.source();
+        boolean bearable = situation.oneAnswer()
+                ? users.to().all().noneMatch(to -> TargetComparison.large(from.verdict(), to.verdict()))
+                : relievesFullEdge(from);
+        return !from.lastDayBegun() && (!from.failsPartly() || bearable);
     }
 
     /** Whether another edge is full, and the errors here are not so many that all users should leave. */
@@ -154,13 +161,30 @@ record DepartureSteps(
             Users toEdges = users.onlyTo(to -> to.edge() && !to.unhealthy());
             boolean mustLeave = why == Why.FAILOVER
                     || (why == Why.OPERATOR && users.source().unhealthy());
-            if (toEdges.to().isEmpty() || !mustLeave) {
+            if (toEdges.to().isEmpty() || !mustLeave || (why == Why.FAILOVER && !worthOverload(allocation, toEdges))) {
                 stay.add(users);
             } else {
                 allocation.force(List.of(toEdges), new TreeMap<>());
             }
         }
         return stay;
+    }
+
+    /** Whether more users fail now than would be above the limits. A partial fault may be UNHEALTHY for a few seconds by chance. */
+    private boolean worthOverload(Allocation allocation, Users users) {
+        Target from = users.source();
+        if (!from.unhealthy()
+                || users.to()
+                        .all()
+                        .anyMatch(to -> TargetComparison.certainlyTotalFault(from.verdict(), to.verdict()))) {
+            return true;
+        }
+        Allocation forced = allocation.with(situation.use());
+        forced.force(List.of(users), new TreeMap<>());
+        Plan plan = forced.plan();
+        // Each failure counts as one of a page, because cached objects may pass.
+        return from.verdict().evidence().present().ratio()
+                >= limits.excess(limits.exceeded(plan), plan) * from.applicationProbesRatio();
     }
 
     /** Moves that a changing limit shortens go in whole parts. In regions with room for all who leave, all of them go. */

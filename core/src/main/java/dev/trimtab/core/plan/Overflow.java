@@ -7,8 +7,11 @@ import java.util.Optional;
 /** Where users of a full target may go in one region: because it is overloaded, or to make room for others. */
 record Overflow(Situation situation, RegionId region, Planner.Refused refused) {
 
-    /** Users who make room stay with these errors until their return. A short outage is not worth that. */
-    private static final double FAILURES_MAX_IN_LONG_OUTAGE = 0.25;
+    /** Users stay with these errors until their return. A short outage or a small overload is not worth that. */
+    private static final double FAILURES_MAX = 0.25;
+
+    /** From this part of a target's load above its limit, the overload is worse than {@link #FAILURES_MAX} or a move to an origin. */
+    static final double LARGE_EXCESS = 1.0 / 3;
 
     /** Which of the edges that users have left may take users of a full target. */
     enum Recovered {
@@ -49,7 +52,7 @@ record Overflow(Situation situation, RegionId region, Planner.Refused refused) {
                                         "an outage that has just begun elsewhere may reach this region, so users wait for one round of probes"))
                 .and(Overflow::faultOfOtherRegion)
                 .and(to -> recovered == Recovered.RESTED ? drains.badDetour(full, to) : Optional.empty())
-                .and(to -> overflow.awaitsReturn(to, recovered))
+                .and(to -> overflow.awaitsReturn(full, to, recovered))
                 .and(to -> to.returns().justFailed());
     }
 
@@ -60,7 +63,7 @@ record Overflow(Situation situation, RegionId region, Planner.Refused refused) {
         if (!full.usable()) {
             return Optional.of("users stay until " + full + " is known to work, or to be at fault");
         }
-        double tolerated = toleratedFailureRatio(recovered);
+        double tolerated = toleratedFailureRatio(full, recovered);
         boolean works = to.healthy()
                 || (to.in() && to.withoutErrors())
                 || takesOverflowBelow(to, tolerated)
@@ -72,7 +75,7 @@ record Overflow(Situation situation, RegionId region, Planner.Refused refused) {
     }
 
     /** Holds a CDN that users have left. */
-    private Optional<String> awaitsReturn(Target to, Recovered recovered) {
+    private Optional<String> awaitsReturn(Target full, Target to, Recovered recovered) {
         if (to.in() || recovered == Recovered.ANY) {
             return Optional.empty();
         }
@@ -80,15 +83,17 @@ record Overflow(Situation situation, RegionId region, Planner.Refused refused) {
         if (recovered != Recovered.IF_APPROVED && situation.failback().mode() == FailbackSpec.Mode.MANUAL) {
             return Optional.of(to + " takes users" + Goals.ASKS_FIRST);
         }
-        boolean rested =
-                to.rested() || to.reducedForLatency() || (recovered != Recovered.RESTED && returns.worksAgain());
+        boolean rested = to.rested()
+                || to.reducedForLatency()
+                || (recovered != Recovered.RESTED && returns.worksAgain())
+                || takesOverflowBelow(to, toleratedFailureRatio(full, recovered));
         return returns.closed()
                 .filter(any -> recovered != Recovered.ALLOWED || !returns.mayGainEarly())
                 .map(what -> to + " waits " + what)
                 .or(() -> Guard.when(!rested, returns::untilWorkedLately));
     }
 
-    /** Whether an edge has errors, but fewer than this, and may take users of a full one. With one answer, all would get them. */
+    /** Whether an edge has errors, but fewer than this, and may take users of a full one. */
     private boolean takesOverflowBelow(Target target, double failureRatio) {
         // With errors, it never completes a hold-down or a return.
         boolean outageOver = !(target.state() instanceof TargetState.Out)
@@ -97,7 +102,6 @@ record Overflow(Situation situation, RegionId region, Planner.Refused refused) {
                 && !target.ending()
                 && !target.drained()
                 && outageOver
-                && !situation.oneAnswer()
                 && target.failsPartly()
                 && TargetComparison.failsLessThan(failureRatio, target.verdict())
                 && SignalGate.errorRatio(target) < failureRatio;
@@ -123,14 +127,20 @@ record Overflow(Situation situation, RegionId region, Planner.Refused refused) {
     }
 
     /** The failure ratio that users of a full target may get, so that it has room. Only drains ask for RESTED. */
-    private double toleratedFailureRatio(Recovered recovered) {
+    private double toleratedFailureRatio(Target full, Recovered recovered) {
+        // With one answer, all users would get these errors.
+        double few = situation.oneAnswer() ? 0 : TargetComparison.FEW;
         return switch (recovered) {
             case RESTED -> 0;
-            case ALLOWED, IF_APPROVED -> TargetComparison.FEW;
-            case ANY ->
-                situation.allTargets().stream().anyMatch(Target::longDead)
-                        ? FAILURES_MAX_IN_LONG_OUTAGE
-                        : TargetComparison.FEW;
+            case ALLOWED, IF_APPROVED -> farAboveLimit(full) ? FAILURES_MAX : few;
+            case ANY -> situation.allTargets().stream().anyMatch(Target::longDead) ? FAILURES_MAX : few;
         };
+    }
+
+    private boolean farAboveLimit(Target full) {
+        CapacityLimits limits = situation.limits();
+        return full.edge()
+                && limits.of(full).stream()
+                        .anyMatch(limit -> limits.excess(limit, situation.published()) >= LARGE_EXCESS);
     }
 }

@@ -17,9 +17,6 @@ import java.util.stream.Stream;
  * end of a window or an approval.
  */
 record Overloads(Situation situation, CapacityLimits limits) {
-    /** From this part of an edge's load above its limit, a single answer may go to an origin. */
-    private static final double EXCESS_FOR_ORIGIN = 1.0 / 3;
-
     /** Targets above their limits give up as many users as they must, as far as others have room for them. */
     Plan relieve(Refused refused, Plan plan, Recovered recovered) {
         // Freeing a reserve is not urgent. Right after another change, it would only correct that one.
@@ -145,7 +142,7 @@ record Overloads(Situation situation, CapacityLimits limits) {
                 .filter(any -> SignalGate.errorRatio(to) > excess + SignalGate.errorRatio(from))
                 .map(errors -> errors + ", and all users would go there");
         Guard smallOverload = to -> Guard.when(
-                excess < EXCESS_FOR_ORIGIN,
+                excess < Overflow.LARGE_EXCESS,
                 () -> "all users would go to the origin " + to
                         + ", and less than a third of the load is above the limit");
         Guard inDoubt = to -> Guard.when(

@@ -108,8 +108,16 @@ public final class TargetComparison {
      * passes at {@code to}.
      */
     private static boolean totalFault(Verdict from, Verdict to) {
+        return from.evidence().last().allFailed() || constantFault(from, to);
+    }
+
+    /** The same, unless the last probes may be an unlucky run of an older partial fault. */
+    static boolean certainlyTotalFault(Verdict from, Verdict to) {
+        return failedEarlier(from.evidence(), GAIN_MIN) ? constantFault(from, to) : totalFault(from, to);
+    }
+
+    private static boolean constantFault(Verdict from, Verdict to) {
         return from.attribution() == Attribution.TARGET_DNS
-                || from.evidence().last().allFailed()
                 || to.proof().after(from.target().cdn()).lasting() == from.reporting();
     }
 

@@ -350,4 +350,17 @@ class ColdCachesTest {
                 end 3m
                 """).shares()).anyMatch(answer -> answer.t() == 150);
     }
+
+    @ParameterizedTest
+    @CsvSource({"ending a, 30, a", "ending a, 100, b", "fail a 40% *, 30, b"})
+    void a_single_answer_overloads_the_origin_only_if_users_cannot_wait(String event, int capacity, String serving) {
+        assertThat(lastShares("""
+                edge a weight=100 warm=95%% cold=20%%
+                edge b warm=95%% cold=20%%
+                origin o capacity=%d%%
+                provider dns1 rfc2136
+                1m %s
+                end 20m
+                """.formatted(capacity, event))).containsOnlyKeys(serving);
+    }
 }

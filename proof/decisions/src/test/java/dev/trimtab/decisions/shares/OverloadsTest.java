@@ -9,6 +9,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** How users leave a target that is above its limit or near it. */
 @Tag("slow")
@@ -419,5 +421,45 @@ class OverloadsTest {
                 1m demand 130%
                 end 6m
                 """)).hasEntrySatisfying("b", bp -> assertThat(bp).isLessThan(1_000));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"30, a", "80, b", "100, b"})
+    void a_single_answer_overloads_a_small_cdn_only_if_fewer_requests_fail_there(int errors, String serving) {
+        assertThat(lastShares("""
+                edge a weight=100
+                edge b capacity=30%%
+                provider dns1 rfc2136
+                1m fail a %d%% *
+                seed 3
+                end 15m
+                """.formatted(errors))).containsOnlyKeys(serving);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"30, a", "90, b"})
+    void a_single_answer_accepts_some_errors_only_to_end_a_large_overload(int capacity, String serving) {
+        assertThat(lastShares("""
+                edge a weight=100
+                edge b capacity=%d%%
+                provider dns1 rfc2136
+                1m fail a 100%% *
+                3m fail a 12%% *
+                end 20m
+                """.formatted(capacity))).containsOnlyKeys(serving);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"150, true", "60, false"})
+    void only_a_large_overload_sends_users_to_more_than_a_few_errors(int demand, boolean relieved) {
+        assertThat(lastShares("""
+                edge a weight=100
+                edge b capacity=50%%
+                1m demand 40%%
+                2m fail a 100%% *
+                4m fail a 15%% *
+                20m demand %d%%
+                end 23m
+                """.formatted(demand)).containsKey("a")).isEqualTo(relieved);
     }
 }
