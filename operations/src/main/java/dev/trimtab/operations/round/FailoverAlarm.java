@@ -88,7 +88,8 @@ final class FailoverAlarm {
         });
         for (Open alarm : List.copyOf(open.values())) {
             BlockedFailover was = alarm.last();
-            if (now.isBefore(alarm.confirmedAt().plus(OVER_AFTER))) {
+            Instant lastSeen = was.usersHaveLeft(round) ? was.at() : alarm.confirmedAt();
+            if (now.isBefore(lastSeen.plus(OVER_AFTER))) {
                 continue;
             }
             if (was.goesOnIn(round)) {

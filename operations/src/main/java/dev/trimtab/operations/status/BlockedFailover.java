@@ -312,6 +312,13 @@ public record BlockedFailover(
                 blocker.phrase());
     }
 
+    /** Whether none of its names uses its CDNs any more. */
+    public boolean usersHaveLeft(RoundView round) {
+        return names.stream()
+                .flatMap(name -> Optional.ofNullable(round.names().get(name)).stream())
+                .noneMatch(name -> cdns.stream().anyMatch(name::uses));
+    }
+
     /** Whether its cause still keeps users on a failing CDN, although no verdict says so: intermittent errors end a verdict by chance. */
     public boolean goesOnIn(RoundView round) {
         Impacts impacts = new Impacts(round);
