@@ -1,5 +1,6 @@
 package dev.trimtab.core.plan;
 
+import dev.trimtab.core.health.ProbeCounts;
 import dev.trimtab.core.intervention.Intervention;
 import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.name.Shares;
@@ -161,30 +162,36 @@ record DepartureSteps(
             Users toEdges = users.onlyTo(to -> to.edge() && !to.unhealthy());
             boolean mustLeave = why == Why.FAILOVER
                     || (why == Why.OPERATOR && users.source().unhealthy());
-            if (toEdges.to().isEmpty() || !mustLeave || (why == Why.FAILOVER && !worthOverload(allocation, toEdges))) {
-                stay.add(users);
-            } else {
+            boolean mayLeave = mustLeave && !toEdges.to().isEmpty();
+            Optional<String> worse =
+                    mayLeave && why == Why.FAILOVER ? overloadIsWorse(allocation, toEdges) : Optional.empty();
+            worse.ifPresent(text -> notes.accept(users.region(), text));
+            if (mayLeave && worse.isEmpty()) {
                 allocation.force(List.of(toEdges), new TreeMap<>());
+            } else {
+                stay.add(users);
             }
         }
         return stay;
     }
 
-    /** Whether more users fail now than would be above the limits. A partial fault may be UNHEALTHY for a few seconds by chance. */
-    private boolean worthOverload(Allocation allocation, Users users) {
+    /** Why users stay with random errors, which are UNHEALTHY for a few seconds by chance: more of them would be above a capacity. */
+    private Optional<String> overloadIsWorse(Allocation allocation, Users users) {
         Target from = users.source();
         if (!from.unhealthy()
-                || users.to()
-                        .all()
-                        .anyMatch(to -> TargetComparison.certainlyTotalFault(from.verdict(), to.verdict()))) {
-            return true;
+                || !users.to().all().allMatch(to -> TargetComparison.failsAtRandom(from.verdict(), to.verdict()))) {
+            return Optional.empty();
         }
         Allocation forced = allocation.with(situation.use());
         forced.force(List.of(users), new TreeMap<>());
         Plan plan = forced.plan();
+        ProbeCounts probes = from.verdict().evidence().present();
         // Each failure counts as one of a page, because cached objects may pass.
-        return from.verdict().evidence().present().ratio()
-                >= limits.excess(limits.exceeded(plan), plan) * from.applicationProbesRatio();
+        return limits.exceeded(plan).stream()
+                .filter(limit -> !limit.origin() && users.to().cdns().contains(limit.cdn()))
+                .filter(limit -> probes.ratio() < limits.excess(limit, plan) * from.applicationProbesRatio())
+                .findFirst()
+                .map(limit -> "fewer requests fail at " + from + " than would be above the " + limit);
     }
 
     /** Moves that a changing limit shortens go in whole parts. In regions with room for all who leave, all of them go. */

@@ -128,12 +128,13 @@ record Overflow(Situation situation, RegionId region, Planner.Refused refused) {
 
     /** The failure ratio that users of a full target may get, so that it has room. Only drains ask for RESTED. */
     private double toleratedFailureRatio(Target full, Recovered recovered) {
-        // With one answer, all users would get these errors.
+        // With one answer, all users would get these errors, and more than a few could soon send them back.
         double few = situation.oneAnswer() ? 0 : TargetComparison.FEW;
+        double most = situation.oneAnswer() ? TargetComparison.FEW : FAILURES_MAX;
         return switch (recovered) {
             case RESTED -> 0;
-            case ALLOWED, IF_APPROVED -> farAboveLimit(full) ? FAILURES_MAX : few;
-            case ANY -> situation.allTargets().stream().anyMatch(Target::longDead) ? FAILURES_MAX : few;
+            case ALLOWED, IF_APPROVED -> farAboveLimit(full) ? most : few;
+            case ANY -> situation.allTargets().stream().anyMatch(Target::longDead) ? most : few;
         };
     }
 

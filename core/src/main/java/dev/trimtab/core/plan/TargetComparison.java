@@ -108,17 +108,16 @@ public final class TargetComparison {
      * passes at {@code to}.
      */
     private static boolean totalFault(Verdict from, Verdict to) {
-        return from.evidence().last().allFailed() || constantFault(from, to);
-    }
-
-    /** The same, unless the last probes may be an unlucky run of an older partial fault. */
-    static boolean certainlyTotalFault(Verdict from, Verdict to) {
-        return failedEarlier(from.evidence(), GAIN_MIN) ? constantFault(from, to) : totalFault(from, to);
-    }
-
-    private static boolean constantFault(Verdict from, Verdict to) {
         return from.attribution() == Attribution.TARGET_DNS
+                || from.evidence().last().allFailed()
                 || to.proof().after(from.target().cdn()).lasting() == from.reporting();
+    }
+
+    /** Whether requests fail only now and then. If all of the last probes failed, that may be an unlucky run of an older fault. */
+    static boolean failsAtRandom(Verdict from, Verdict to) {
+        return from.attribution() != Attribution.TARGET_DNS
+                && !to.proof().coversLastingFault(from.target().cdn())
+                && (!from.evidence().last().allFailed() || failedEarlier(from.evidence(), GAIN_MIN));
     }
 
     /**
@@ -304,7 +303,8 @@ public final class TargetComparison {
     public static boolean keepsFailing(Verdict target) {
         Evidence evidence = target.evidence();
         double ratio = evidence.window().ratio();
-        return target.state().fails() || (ratio >= LARGE && !inOneNetwork(evidence) && !certainlyOver(evidence, ratio));
+        boolean inWindow = ratio >= LARGE && !certainlyOver(evidence, ratio);
+        return target.state().fails() || ((inWindow || errorsGoOn(target)) && !inOneNetwork(evidence));
     }
 
     /** Whether many of the present probes failed, and no more than the {@link Evidence#last} ones have passed since. */

@@ -406,4 +406,15 @@ class AlarmsTest {
                 end 25m
                 """)).contains("failover.blocked").doesNotContain("unfreeze");
     }
+
+    @Test
+    void errors_that_begin_at_all_targets_raise_one_alarm_about_them() {
+        assertThat(alarms("""
+                edge a weight=50
+                edge b weight=50
+                1m fail a 60% *
+                3m fail b 45% *
+                end 6m
+                """)).containsOnlyOnce("type=all_targets_red_is_us");
+    }
 }

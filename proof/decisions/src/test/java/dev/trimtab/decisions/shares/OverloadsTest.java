@@ -444,7 +444,8 @@ class OverloadsTest {
                 edge b capacity=%d%%
                 provider dns1 rfc2136
                 1m fail a 100%% *
-                3m fail a 12%% *
+                3m fail a 8%% *
+                seed 5
                 end 20m
                 """.formatted(capacity))).containsOnlyKeys(serving);
     }
@@ -461,5 +462,33 @@ class OverloadsTest {
                 20m demand %d%%
                 end 23m
                 """.formatted(demand)).containsKey("a")).isEqualTo(relieved);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"100, 0s blind b, *", "10, region de 90%, de"})
+    void earlier_errors_keep_no_single_answer_on_a_dead_cdn(int users, String line, String where) {
+        assertThat(lastShares("""
+                region default %d%%
+                %s
+                edge a weight=100 warm=95%% cold=20%%
+                edge b capacity=45%% warm=95%% cold=20%%
+                origin o capacity=20%%
+                provider dns1 rfc2136
+                1m fail a 10%% *
+                10m fail a 100%% %s
+                end 11m
+                """.formatted(users, line, where))).containsOnlyKeys("b");
+    }
+
+    @Test
+    void constant_errors_do_not_move_a_single_answer_back_and_forth() {
+        assertThat(allShares("""
+                edge a weight=100
+                edge b capacity=60%
+                provider dns1 rfc2136
+                1m fail a 30% *
+                seed 3
+                end 90m
+                """)).hasSizeLessThanOrEqualTo(2);
     }
 }
