@@ -45,7 +45,13 @@ final class FailoverAlarm {
      * @param named the CDNs whose users it has kept so far
      * @param confirmedAt when it was last known to keep users
      */
-    private record Open(BlockedFailover last, Set<CdnId> named, Instant confirmedAt) {}
+    private record Open(BlockedFailover last, Set<CdnId> named, Instant confirmedAt) {
+        /** While users stay, this is true only every few minutes, so that a lucky moment rarely ends the alarm. */
+        boolean mayBeOver(RoundView round) {
+            Instant longAgo = round.at().minus(OVER_AFTER);
+            return !last.at().isAfter(longAgo) && (!confirmedAt.isAfter(longAgo) || last.usersHaveLeft(round));
+        }
+    }
 
     FailoverAlarm(EventSink events) {
         this.events = events;
@@ -88,8 +94,7 @@ final class FailoverAlarm {
         });
         for (Open alarm : List.copyOf(open.values())) {
             BlockedFailover was = alarm.last();
-            Instant lastSeen = was.usersHaveLeft(round) ? was.at() : alarm.confirmedAt();
-            if (now.isBefore(lastSeen.plus(OVER_AFTER))) {
+            if (!alarm.mayBeOver(round)) {
                 continue;
             }
             if (was.goesOnIn(round)) {
