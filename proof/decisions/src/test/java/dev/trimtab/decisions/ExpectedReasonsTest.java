@@ -383,7 +383,7 @@ class ExpectedReasonsTest {
                 edge a weight=50 capacity=50%%
                 %s
                 %s
-                6m demand 160%%
+                6m demand 140%%
                 end 6m5s
                 """.formatted(other, event)).getLast()).contains("a keeps 50 %: " + hold);
     }
