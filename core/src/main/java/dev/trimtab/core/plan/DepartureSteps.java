@@ -137,10 +137,15 @@ record DepartureSteps(
 
     private boolean canWait(Users users) {
         Target from = users.source();
-        boolean bearable = situation.oneAnswer()
+        if (from.lastDayBegun()) {
+            return false;
+        }
+        if (!from.failsPartly()) {
+            return true;
+        }
+        return situation.oneAnswer()
                 ? users.to().all().noneMatch(to -> TargetComparison.large(from.verdict(), to.verdict()))
                 : relievesFullEdge(from);
-        return !from.lastDayBegun() && (!from.failsPartly() || bearable);
     }
 
     /** Whether another edge is full, and the errors here are not so many that all users should leave. */
@@ -152,7 +157,7 @@ record DepartureSteps(
                                 && !TargetComparison.large(from.verdict(), other.verdict()));
     }
 
-    /** Where all users move or none, a working edge with too little capacity is better than a dead one. */
+    /** Where all users move or none, a working edge with too little capacity is better than a dead one. Returns those who stay. */
     private List<Users> overloaded(Allocation allocation, List<Users> left) {
         if (!situation.oneAnswer()) {
             return left;
@@ -175,7 +180,7 @@ record DepartureSteps(
         return stay;
     }
 
-    /** Why users stay with random errors, which are UNHEALTHY for a few seconds by chance: more of them would be above a capacity. */
+    /** Why users stay on a target with random errors: an overload would fail more requests. Such a target is UNHEALTHY only by chance. */
     private Optional<String> overloadIsWorse(Allocation allocation, Users users) {
         Target from = users.source();
         if (!from.unhealthy()

@@ -63,10 +63,9 @@ record Overflow(Situation situation, RegionId region, Planner.Refused refused) {
         if (!full.usable()) {
             return Optional.of("users stay until " + full + " is known to work, or to be at fault");
         }
-        double tolerated = toleratedFailureRatio(full, recovered);
         boolean works = to.healthy()
                 || (to.in() && to.withoutErrors())
-                || takesOverflowBelow(to, tolerated)
+                || takesOverflowDespiteErrors(full, to, recovered)
                 || (to.slowEdge()
                         && (recovered == Recovered.ANY
                                 || (!TargetComparison.hasErrors(to.verdict())
@@ -86,25 +85,23 @@ record Overflow(Situation situation, RegionId region, Planner.Refused refused) {
         boolean rested = to.rested()
                 || to.reducedForLatency()
                 || (recovered != Recovered.RESTED && returns.worksAgain())
-                || takesOverflowBelow(to, toleratedFailureRatio(full, recovered));
+                || takesOverflowDespiteErrors(full, to, recovered);
         return returns.closed()
                 .filter(any -> recovered != Recovered.ALLOWED || !returns.mayGainEarly())
                 .map(what -> to + " waits " + what)
                 .or(() -> Guard.when(!rested, returns::untilWorkedLately));
     }
 
-    /** Whether an edge has errors, but fewer than this, and may take users of a full one. */
-    private boolean takesOverflowBelow(Target target, double failureRatio) {
+    /** Whether an edge has errors, but so few that it may take users of a full one. */
+    private boolean takesOverflowDespiteErrors(Target full, Target to, Recovered recovered) {
         // With errors, it never completes a hold-down or a return.
-        boolean outageOver = !(target.state() instanceof TargetState.Out)
-                || situation.reached(target.verdict().sameUseSince().plus(ReturnConditions.WORSE_AFTER));
-        return target.edge()
-                && !target.ending()
-                && !target.drained()
-                && outageOver
-                && target.failsPartly()
-                && TargetComparison.failsLessThan(failureRatio, target.verdict())
-                && SignalGate.errorRatio(target) < failureRatio;
+        boolean outageOver = !(to.state() instanceof TargetState.Out)
+                || situation.reached(to.verdict().sameUseSince().plus(ReturnConditions.WORSE_AFTER));
+        if (!to.edge() || to.ending() || to.drained() || !outageOver || !to.failsPartly()) {
+            return false;
+        }
+        double tolerated = toleratedFailureRatio(full, recovered);
+        return TargetComparison.failsLessThan(tolerated, to.verdict()) && SignalGate.errorRatio(to) < tolerated;
     }
 
     /** Whether two edges fail only because their origin does. Users are then no worse off at the other one, whatever the verdicts are. */

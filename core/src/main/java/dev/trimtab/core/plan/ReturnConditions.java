@@ -318,8 +318,7 @@ final class ReturnConditions {
     boolean beginsWithin(Duration time) {
         return target.state()
                 .returnsAt()
-                .filter(at -> situation.reached(at.minus(time)) && expected())
-                .filter(at -> failback.window().map(window -> window.openAt(at)).orElse(true))
+                .filter(at -> situation.reached(at.minus(time)) && expected() && windowOpenAt(at))
                 .isPresent();
     }
 
@@ -505,7 +504,11 @@ final class ReturnConditions {
     /** Whether the configured window for returns is open. Without a window it always is. */
     private boolean windowOpen() {
         failback.window().ifPresent(window -> situation.clock().decideAgainAt(window.changesAt(situation.now())));
-        return failback.window().map(window -> window.openAt(situation.now())).orElse(true);
+        return windowOpenAt(situation.now());
+    }
+
+    private boolean windowOpenAt(Instant time) {
+        return failback.window().map(window -> window.openAt(time)).orElse(true);
     }
 
     private boolean slow() {

@@ -26,6 +26,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Users who cannot leave a failing target. Names with the same cause are combined.
@@ -314,26 +315,28 @@ public record BlockedFailover(
 
     /** Whether none of its names uses its CDNs any more. */
     public boolean usersHaveLeft(RoundView round) {
-        return names.stream()
-                .flatMap(name -> Optional.ofNullable(round.names().get(name)).stream())
-                .noneMatch(name -> cdns.stream().anyMatch(name::uses));
+        return namesIn(round).noneMatch(name -> cdns.stream().anyMatch(name::uses));
     }
 
     /** Whether its cause still keeps users on a failing CDN, although no verdict says so: intermittent errors end a verdict by chance. */
     public boolean goesOnIn(RoundView round) {
         Impacts impacts = new Impacts(round);
-        return names.stream()
-                .flatMap(name -> Optional.ofNullable(round.names().get(name)).stream())
+        return namesIn(round)
                 .flatMap(name -> impacts.of(name).stream())
                 .anyMatch(impact -> cdns.stream().anyMatch(cdn -> stillKeeps(round, impact, cdn)));
     }
 
+    private Stream<NameView> namesIn(RoundView round) {
+        return names.stream().flatMap(name -> Optional.ofNullable(round.names().get(name)).stream());
+    }
+
     private boolean stillKeeps(RoundView round, Impact impact, CdnId cdn) {
-        // Nobody probes a CDN that the configuration no longer contains.
+        // A removed CDN is not probed, so it counts as failing while it has users.
         if (impact.name().spec().target(cdn).isEmpty()) {
             return impact.name().uses(cdn);
         }
-        // Proof comes and goes with the errors, so its lack counts for as long as anything keeps the users.
+        // Proof comes and goes with the errors, so an alarm about missing proof lasts while any blocker keeps the
+        // users.
         return Blockers.ofLastingErrors(round, impact, cdn)
                 .anyMatch(present ->
                         present.key().equals(blocker.key()) || blocker.kind() == Blocker.Kind.NO_PROVEN_DESTINATION);

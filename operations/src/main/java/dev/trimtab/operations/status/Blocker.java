@@ -85,7 +85,7 @@ public record Blocker(
         return cause() == Kind.NOTHING_HEALTHY;
     }
 
-    /** Whether it is about all targets: the failure of one more is no news then. */
+    /** Whether it concerns all targets, so that the failure of one more needs no new alarm. */
     public boolean noBetterTarget() {
         return kind == Kind.NOTHING_HEALTHY || kind == Kind.NO_PROVEN_DESTINATION;
     }
