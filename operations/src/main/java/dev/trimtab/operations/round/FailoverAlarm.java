@@ -8,6 +8,7 @@ import dev.trimtab.core.spec.Spec;
 import dev.trimtab.core.status.NameView;
 import dev.trimtab.core.status.RoundView;
 import dev.trimtab.operations.status.BlockedFailover;
+import dev.trimtab.operations.status.Blocker;
 import dev.trimtab.operations.status.Impact;
 import dev.trimtab.operations.status.LargeInstallation;
 import java.time.Duration;
@@ -46,6 +47,11 @@ final class FailoverAlarm {
      * @param confirmedAt when it was last known to keep users
      */
     private record Open(BlockedFailover last, Set<CdnId> named, Instant confirmedAt) {
+        /** Whether nearly all requests fail now, after minutes in which too few did for a failover. */
+        boolean worsensTo(BlockedFailover present) {
+            return present.total() && last.at().isBefore(present.at().minus(OVER_AFTER));
+        }
+
         /** While users stay, this is true only every few minutes, so that a lucky moment rarely ends the alarm. */
         boolean mayBeOver(RoundView round) {
             Instant longAgo = round.at().minus(OVER_AFTER);
@@ -85,10 +91,15 @@ final class FailoverAlarm {
                 .forEach(one -> blocked.putIfAbsent(one.blocker().key(), one));
         blocked.forEach((cause, one) -> {
             Open before = open.get(cause);
+            if (before == null && alreadyReported(one)) {
+                return;
+            }
             Set<CdnId> named = new TreeSet<>(before == null ? Set.of() : before.named());
             boolean anotherCdn = named.addAll(one.cdns());
             open.put(cause, new Open(one, named, one.at()));
-            if (before == null || (anotherCdn && !one.blocker().noBetterTarget())) {
+            if (before == null
+                    || before.worsensTo(one)
+                    || (anotherCdn && !one.blocker().noBetterTarget())) {
                 events.accept(event(Event.Type.FAILOVER_BLOCKED, one, one.sentence(), now));
             }
         });
@@ -104,6 +115,16 @@ final class FailoverAlarm {
                 events.accept(event(Event.Type.FAILOVER_UNBLOCKED, was, was.unblocked(blocked.values()), now));
             }
         }
+    }
+
+    /** Proof comes and goes with intermittent errors. Its lack is no news for users who have no room or no provider anyway. */
+    private boolean alreadyReported(BlockedFailover blocked) {
+        return blocked.blocker().kind() == Blocker.Kind.NO_PROVEN_DESTINATION
+                && open.values().stream()
+                        .filter(other -> Set.of(Blocker.Kind.CAPACITY, Blocker.Kind.PROVIDER)
+                                .contains(other.last().blocker().kind()))
+                        .anyMatch(other -> other.last().names().containsAll(blocked.names())
+                                && other.named().containsAll(blocked.cdns()));
     }
 
     /** The time between two checks. */

@@ -7,6 +7,7 @@ import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.name.Shares;
 import dev.trimtab.core.name.SteeredName;
+import dev.trimtab.core.plan.TargetComparison;
 import dev.trimtab.core.spec.FailureClass;
 import dev.trimtab.core.status.NameView;
 import dev.trimtab.core.status.RoundView;
@@ -36,6 +37,7 @@ import java.util.stream.Stream;
  * @param cdns the failing CDNs
  * @param leastBp the smallest affected share of the users of one name in one region
  * @param shareBp the largest one
+ * @param keptBp the smallest share that DNS gives one of the failing CDNs; cached answers do not count
  * @param growth how many users it will be once all resolvers have the present answer; empty when no more than now
  * @param partBp part of their requests that fail
  * @param errorsBp the affected users, in basis points of the users of a name, summed over the names
@@ -51,6 +53,7 @@ public record BlockedFailover(
         @JsonProperty("cdns") SortedSet<CdnId> cdns,
         int leastBp,
         @JsonProperty("shareBp") int shareBp,
+        int keptBp,
         String growth,
         int partBp,
         int errorsBp,
@@ -65,6 +68,9 @@ public record BlockedFailover(
     public static final Duration SETTLES = Duration.ofSeconds(5);
 
     private static final Duration SAME_INCIDENT = Duration.ofMinutes(15);
+
+    /** Intermittent errors rarely keep a target down for so long. */
+    private static final Duration STAYS_DOWN = Duration.ofMinutes(2);
 
     /** A smaller growth is not worth a word: present shares are estimates. */
     private static final int GROWS_BP = 1_000;
@@ -250,6 +256,11 @@ public record BlockedFailover(
                 Collections.min(shares.values()),
                 Collections.max(shares.values()),
                 held.stream()
+                        .mapToInt(
+                                one -> one.users().answered().asking(one.users().cdn()))
+                        .min()
+                        .orElseThrow(),
+                held.stream()
                         .flatMap(one -> one.growth(round.at()).stream())
                         .findFirst()
                         .orElse(""),
@@ -318,7 +329,10 @@ public record BlockedFailover(
         return namesIn(round).noneMatch(name -> cdns.stream().anyMatch(name::uses));
     }
 
-    /** Whether its cause still keeps users on a failing CDN, although no verdict says so: intermittent errors end a verdict by chance. */
+    /**
+     * Whether most of its users are still on a CDN with intermittent errors. A blocker shows only while the CDN is down, and such
+     * errors end that verdict by chance.
+     */
     public boolean goesOnIn(RoundView round) {
         Impacts impacts = new Impacts(round);
         return namesIn(round)
@@ -335,11 +349,22 @@ public record BlockedFailover(
         if (impact.name().spec().target(cdn).isEmpty()) {
             return impact.name().uses(cdn);
         }
-        // Proof comes and goes with the errors, so an alarm about missing proof lasts while any blocker keeps the
-        // users.
-        return Blockers.ofLastingErrors(round, impact, cdn)
-                .anyMatch(present ->
-                        present.key().equals(blocker.key()) || blocker.kind() == Blocker.Kind.NO_PROVEN_DESTINATION);
+        boolean staysDown = impact.failing().stream()
+                .anyMatch(users -> users.cdn().equals(cdn)
+                        && users.down()
+                        && users.seenSince().isBefore(round.at().minus(STAYS_DOWN)));
+        return !staysDown
+                && 2 * impact.answered().asking(cdn) > keptBp
+                && impact.name()
+                        .verdict(impact.region(), cdn)
+                        .filter(TargetComparison::keepsFailing)
+                        .isPresent()
+                && !Blockers.gone(blocker, round, impact, cdn);
+    }
+
+    /** Whether nearly all requests of these users fail. */
+    public boolean total() {
+        return partBp >= NEARLY_ALL_BP;
     }
 
     /**

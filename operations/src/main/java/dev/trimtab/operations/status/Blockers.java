@@ -14,7 +14,6 @@ import dev.trimtab.core.plan.Planner;
 import dev.trimtab.core.plan.Situation;
 import dev.trimtab.core.plan.TargetComparison;
 import dev.trimtab.core.plan.TargetState;
-import dev.trimtab.core.plan.TargetStates;
 import dev.trimtab.core.records.Publication;
 import dev.trimtab.core.safety.Decider;
 import dev.trimtab.core.safety.Decision;
@@ -106,21 +105,15 @@ final class Blockers {
         return of(round, impact, target, new Blockers(round, impact.name(), impact.region(), target).usable());
     }
 
-    /**
-     * For a target with users that keeps failing, whatever its verdict is at this moment; none for any other target. During
-     * intermittent errors only some rounds propose a move, so what held the last proposal counts, too. An alarm whose
-     * blocker is not among these ends five minutes after its last UNHEALTHY verdict.
-     */
-    static Stream<Blocker> ofLastingErrors(RoundView round, Impact impact, CdnId target) {
+    /** Whether an earlier blocker is known to be gone, although no failover is due that would show it. */
+    static boolean gone(Blocker earlier, RoundView round, Impact impact, CdnId target) {
         Blockers blockers = new Blockers(round, impact.name(), impact.region(), target);
-        if (impact.answered().asking(target) == 0 || !blockers.keepsFailing(target)) {
-            return Stream.empty();
+        if (earlier.nothingWorks()) {
+            return !blockers.withoutLastingErrors().isEmpty();
         }
-        Optional<Blocker> ofLastProposal = impact.name()
-                .lastMove()
-                .filter(last -> last.sources().contains(new TargetStates.Key(impact.region(), target)))
-                .flatMap(blockers::heldMove);
-        return Stream.concat(ofLastProposal.stream(), blockers.move(impact, blockers.withoutLastingErrors()).stream());
+        return earlier.lift() instanceof Remedy.End end
+                && impact.name().interventions().stream()
+                        .noneMatch(one -> one.id().equals(end.intervention().id()));
     }
 
     /** What stops every write of a name. */

@@ -417,4 +417,53 @@ class AlarmsTest {
                 end 6m
                 """)).containsOnlyOnce("type=all_targets_red_is_us");
     }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "edge a weight=100;origin o gate;0s freeze f everything until 2h",
+                "edge a weight=100 warm=95% cold=20%;edge b warm=50% cold=20%;origin o capacity=20%",
+                "edge a weight=50;edge b weight=50;30s api dns1 fails"
+            })
+    void intermittent_errors_raise_one_alarm_whatever_keeps_the_users(String setup) {
+        String errors = setup.replace(';', '\n') + "\n1m fail a 40% *\n40m fail a 0% *\n";
+
+        assertThat(alarms(errors + "end 40m"))
+                .containsOnlyOnce("failover.blocked")
+                .doesNotContain("failover.unblocked");
+        assertThat(alarms(errors + "end 46m")).contains("no longer blocked");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "0s freeze f everything until 10m;9m capacity b 50%",
+                "1m fail b 100% *;10m fail b 0% *;9m capacity b 50%"
+            })
+    void an_alarm_ends_with_its_cause_although_users_stay_with_some_errors(String events) {
+        assertThat(alarms("""
+                edge a weight=50
+                edge b weight=50
+                %s
+                1m fail a 100%% *
+                3m fail a 25%% *
+                end 20m
+                """.formatted(events.replace(';', '\n')))).contains("failover.unblocked");
+    }
+
+    @Test
+    void an_open_alarm_is_sent_again_when_some_errors_become_an_outage() {
+        assertThat(run("""
+                edge a weight=50
+                edge b weight=50
+                0s freeze f everything until 2h
+                1m fail a 100% *
+                3m fail a 25% *
+                20m fail a 100% *
+                end 25m
+                """).alarms())
+                .filteredOn(alarm -> alarm.type().startsWith("failover."))
+                .extracting(alarm -> alarm.type() + " in minute " + alarm.t() / 60)
+                .containsExactly("failover.blocked in minute 1", "failover.blocked in minute 20");
+    }
 }
