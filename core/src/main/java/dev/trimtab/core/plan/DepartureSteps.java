@@ -1,6 +1,5 @@
 package dev.trimtab.core.plan;
 
-import dev.trimtab.core.health.ProbeCounts;
 import dev.trimtab.core.intervention.Intervention;
 import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.name.Shares;
@@ -190,11 +189,9 @@ record DepartureSteps(
         Allocation forced = allocation.with(situation.use());
         forced.force(List.of(users), new TreeMap<>());
         Plan plan = forced.plan();
-        ProbeCounts probes = from.verdict().evidence().present();
-        // Each failure counts as one of a page, because cached objects may pass.
         return limits.exceeded(plan).stream()
                 .filter(limit -> !limit.origin() && users.to().cdns().contains(limit.cdn()))
-                .filter(limit -> probes.ratio() < limits.excess(limit, plan) * from.applicationProbesRatio())
+                .filter(limit -> from.failingPages() < limits.excess(limit, plan))
                 .findFirst()
                 .map(limit -> "fewer requests fail at " + from + " than would be above the " + limit);
     }

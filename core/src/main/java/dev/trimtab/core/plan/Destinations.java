@@ -59,7 +59,11 @@ record Destinations(Situation situation, RegionId region, Planner.Refused refuse
 
     /** @param inUse the targets that count as in use for this move */
     Ranking ranked(Predicate<Target> may, Predicate<Target> inUse) {
-        return ranked(may, inUse, (edge, other) -> failsFarLess(edge, other) || servesFarBetter(edge, other));
+        return ranked(
+                may,
+                inUse,
+                (one, other) ->
+                        failsFarLess(one, other) || servesFarBetter(one, other) || bypassesReportedErrors(one, other));
     }
 
     /** For shares by weight, which no comparison of two targets changes. */
@@ -182,6 +186,16 @@ record Destinations(Situation situation, RegionId region, Planner.Refused refuse
                 && (edge.in() || edge.reducedForLatency())
                 && !edge.showsErrors()
                 && !TargetComparison.hasMoreErrors(edge.verdict(), other.verdict());
+    }
+
+    /** Whether an origin comes before an edge with reported errors. That takes many, and no other edge with as many: the origin may cause them. */
+    private static boolean bypassesReportedErrors(Target origin, Target edge) {
+        return !origin.edge()
+                && SignalGate.errorsUnseenByProbes(edge) >= SignalGate.failingPart(origin) + TargetComparison.MANY
+                && origin.faultless()
+                && !origin.drained()
+                && edge.others()
+                        .noneMatch(other -> other.healthy() && SignalGate.errorRatio(other) >= TargetComparison.MANY);
     }
 
     private static boolean staysUsable(Target edge) {

@@ -153,6 +153,7 @@ record Failovers(Situation situation, RegionId region, Planner.Refused refused) 
                 || targets().anyMatch(page -> sorryPageDue(page, failing));
         Guard guard = whileFaultMayEnd(from)
                 .and(inOrder.unless(to -> lasting && betterThanNothing(to)))
+                .and(to -> reportedWorse(from, to))
                 .and(to -> Guard.when(toEdge && !to.usable(), () -> "a working edge comes before " + to));
         Optional<Departure> departure =
                 guarded(from, guard, keeps, to -> !to.verdict().state().fails());
@@ -162,6 +163,17 @@ record Failovers(Situation situation, RegionId region, Planner.Refused refused) 
         return reports.isPresent()
                 ? Departure.of(from, from.heldBp(), Ranking.NONE, () -> reports.map(text -> keeps + text))
                 : departure;
+    }
+
+    /**
+     * Holds an edge at which more requests of users fail than at a target with random errors, which is UNHEALTHY only by chance. A signal
+     * may be wrong, so it keeps nobody on a target that fails half of its probes.
+     */
+    private static Optional<String> reportedWorse(Target from, Target to) {
+        boolean worse = SignalGate.errorsUnseenByProbes(to) > Math.max(from.failingPages(), SignalGate.errorRatio(from))
+                && from.verdict().evidence().window().ratio() < HALF
+                && TargetComparison.failsAtRandom(from.verdict(), to.verdict());
+        return SignalGate.errors(to).filter(any -> worse).map(errors -> errors + ", more than at " + from);
     }
 
     /** Holds all targets during {@link #waitsForOthers}, except an origin that would get all users afterwards, too. */

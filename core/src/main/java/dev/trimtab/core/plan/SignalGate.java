@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Whether signals let a return, a rebalancing or a partial move give a CDN more users. They hold no failover and no
- * operator. Only signals that are configured can hold anything.
+ * Whether signals let a return, a rebalancing or a partial move give a CDN more users. They hold no operator, and a
+ * failover only from random errors, see {@link Failovers}. Only signals that are configured can hold anything.
  *
  * <p>Signals start no failover: no number about real users is reliable enough to move them.
  */
@@ -63,6 +63,17 @@ final class SignalGate {
     static boolean failsFarMore(Target target, Target other) {
         return errorRatio(target) >= failingPart(other) + TargetComparison.LARGE
                 && errors(target).isPresent();
+    }
+
+    /**
+     * The reported errors of an edge that no probe explains, if they are above its limit; otherwise 0. A signal lags and counts all
+     * regions together, so it may still show an outage that is over, or one in another region.
+     */
+    static double errorsUnseenByProbes(Target edge) {
+        boolean unseen = edge.edge()
+                && errors(edge).isPresent()
+                && edge.inAllRegions().allMatch(there -> there.in() && !there.leaving() && !there.showsErrors());
+        return unseen ? errorRatio(edge) : 0;
     }
 
     /** The part of its requests that fail, by its signal or its newest probes, whichever is worse. */

@@ -240,6 +240,12 @@ record Target(Situation situation, RegionId region, CdnId cdn) {
                 && Math.max(evidence.last().ratio(), evidence.present().ratio()) <= applicationProbesRatio() / 2;
     }
 
+    /** The part of its pages that may fail at present. Each failed probe counts as one of a page, because cached objects may pass. */
+    double failingPages() {
+        double pages = applicationProbesRatio();
+        return pages == 0 ? 1 : Math.min(1, verdict().evidence().present().ratio() / pages);
+    }
+
     /** The part of an edge's probes that fetch pages. */
     double applicationProbesRatio() {
         return situation.spec().probes().values().stream()

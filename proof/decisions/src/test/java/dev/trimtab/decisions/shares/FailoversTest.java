@@ -519,4 +519,39 @@ class FailoversTest {
                 end 30m
                 """)).containsOnlyKeys("a");
     }
+
+    @ParameterizedTest
+    @CsvSource({
+        "1m signal b 80%, true",
+        "1m signal b 30%, false",
+        "1m signal b 80%;1m signal c 60%, false",
+        "1m fail b 100% *;1m signal b 80%;3m fail b 0% *, false"
+    })
+    void the_origin_comes_before_a_cdn_with_many_reported_errors_that_nothing_explains(
+            String events, boolean toOrigin) {
+        assertThat(lastShares("""
+                edge a weight=100
+                edge b
+                edge c capacity=1%%
+                origin o
+                %s
+                10m fail a 100%% *
+                end 11m
+                """.formatted(events.replace(';', '\n'))).containsKey("o"))
+                .isEqualTo(toOrigin);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"80, 35, 30m, 5000", "20, 40, 20m, 0", "100, 75, 15m, 0", "100, 100, 10m5s, 0"})
+    void users_with_some_errors_stay_if_more_are_reported_at_the_other_cdn(
+            int reported, int errors, String end, int staysBp) {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50
+                1m signal b %d%%
+                10m fail a %d%% *
+                end %s
+                """.formatted(reported, errors, end)).getOrDefault("a", 0))
+                .isEqualTo(staysBp);
+    }
 }
