@@ -98,7 +98,7 @@ class DrillGuardrailsTest {
 
     @Test
     void a_guardrail_that_is_broken_already_is_an_objection() {
-        errors(B, new Reading.Known(0.5));
+        errors(B, new Reading.Known(0.3));
         world.run(Duration.ofSeconds(1));
         DrillRun run = drilled.requested(
                 DRAIN,
@@ -107,7 +107,7 @@ class DrillGuardrailsTest {
         assertThat(drilled.preflight(run).objections())
                 .containsExactly(
                         "edge-b, which takes the users in region default, answers in 1 ms, limit 0 ms",
-                        "50 % of the requests at edge-b fail, limit 10 %",
+                        "30 % of the requests at edge-b fail, limit 10 %",
                         "the drill limits the load of origin, which has no signal");
     }
 
