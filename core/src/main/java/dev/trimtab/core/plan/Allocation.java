@@ -184,10 +184,29 @@ final class Allocation {
         return moveWithRoom(all, others, UnaryOperator.identity());
     }
 
-    /** Moves only the given users. If a target is full, those who have another choice go there, and leave its room to the rest. */
-    List<Users> moveAlone(List<Users> all, Function<Target, Ranking> others) {
-        return moveWithRoom(
-                all, others, users -> users.part(users.bp() - users.source().heldBp()));
+    /**
+     * Moves drained users. If the room does not suffice for all, those with the most errors get it first. Returns those who stay.
+     *
+     * @param moveOthers whether other users may make room; otherwise only drained users with another choice do
+     */
+    List<Users> drain(List<Users> all, Function<Target, Ranking> others, boolean moveOthers) {
+        UnaryOperator<Users> movable = users ->
+                moveOthers ? users : users.part(users.bp() - users.source().heldBp());
+        Map<Integer, List<Users>> worstFirst = all.stream()
+                .collect(Collectors.groupingBy(users -> healthRank(users.source()), TreeMap::new, Collectors.toList()));
+        if (worstFirst.size() < 2
+                || with(use).moveWithRoom(all, others, movable).isEmpty()) {
+            return moveWithRoom(all, others, movable);
+        }
+        worstFirst.values().forEach(together -> moveWithRoom(together, others, movable));
+        return moveWithRoom(stillThere(all), others, movable);
+    }
+
+    private static int healthRank(Target from) {
+        if (from.servesNothing()) {
+            return 0;
+        }
+        return from.verdict().state().fails() || from.showsErrors() ? 1 : 2;
     }
 
     /** @param movable those of a target's users who may make room */

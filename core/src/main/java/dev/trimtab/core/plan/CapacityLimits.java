@@ -244,6 +244,19 @@ public final class CapacityLimits {
         return more;
     }
 
+    /** Without the room that a change of other users needs. */
+    CapacityLimits reservingFor(Plan present, Plan later) {
+        CapacityLimits more = new CapacityLimits(this, tolerated);
+        for (Limit limit : limits) {
+            double needed = limit.load(later) - limit.load(present);
+            if (needed > 0) {
+                more.limits.add(new Limit(
+                        limit.cdn(), "failovers come first: load", false, limit.cost(), limit.limitBp() - needed));
+            }
+        }
+        return more;
+    }
+
     private void add(SafetyRuleSpec rule) {
         String what = "rule " + rule.id() + " on the share";
         if (rule.fact() == Fact.ORIGIN_PROJECTED_SHARE) {

@@ -39,8 +39,7 @@ record DepartureSteps(
         // In base, some of these users may have left already, to make room for those of a removed CDN.
         List<Users> leaving =
                 asked.stream().map(due -> due.users().remainingIn(base)).toList();
-        CapacityLimits room =
-                (why == Why.RELIEF ? forRelief(base, leaving, refused) : limits).and(refused.shortening());
+        CapacityLimits room = limitsFor(base, leaving, refused).and(refused.shortening());
         Allocation allocation = new Allocation(situation, room, base).with(use(leaving));
         List<Users> left = overloaded(allocation, move(allocation, leaving, refused));
         boolean asks = situation.name().automation() == Automation.RECOMMEND;
@@ -84,19 +83,21 @@ record DepartureSteps(
 
     /** Returns those who stay. */
     private List<Users> move(Allocation allocation, List<Users> leaving, Refused refused) {
-        // A drain moves users of other regions only where automation may.
-        boolean automatic = situation.name().automation() == Automation.AUTO
-                && !situation.frozen(Intervention.Freeze.Scope.EVERYTHING);
         Overflow.Recovered recovered = why == Why.FAILOVER ? Overflow.Recovered.ANY : Overflow.Recovered.RESTED;
         Function<Target, Ranking> others = full -> refused.refuses(full)
                 ? Ranking.NONE
                 : Overflow.insteadOf(full, refused, recovered).only(to -> allWhoLeaveMayUse(to, leaving));
         return switch (why) {
             case FAILOVER -> allocation.failOver(allocation.warmestFirst(leaving), others);
-            case OPERATOR ->
-                automatic ? allocation.moveWithRoom(leaving, others) : allocation.moveAlone(leaving, others);
+            case OPERATOR -> allocation.drain(leaving, others, automatic());
             default -> allocation.move(leaving);
         };
+    }
+
+    /** Whether automation writes its moves without an operator. */
+    private boolean automatic() {
+        return situation.name().automation() == Automation.AUTO
+                && !situation.frozen(Intervention.Freeze.Scope.EVERYTHING);
     }
 
     /** Whether all who leave in its region may go there. Otherwise they would pass their guard by way of a full target. */
@@ -110,6 +111,34 @@ record DepartureSteps(
         return waiting.stream()
                 .anyMatch(users -> users.source().longDead()
                         && situation.targets(users.region()).anyMatch(Target::usersOnColdCache));
+    }
+
+    private CapacityLimits limitsFor(Plan base, List<Users> leaving, Refused refused) {
+        return switch (why) {
+            case OPERATOR -> forDrain(base, leaving);
+            case RELIEF -> forRelief(base, leaving, refused);
+            default -> limits;
+        };
+    }
+
+    /** Drained users who get pages leave room for those who get none, and only wait for reports or for the next part of their move. */
+    private CapacityLimits forDrain(Plan base, List<Users> leaving) {
+        if (limits.none() || leaving.stream().allMatch(users -> users.source().servesNothing())) {
+            return limits;
+        }
+        List<Users> waiting = situation.allTargets().stream()
+                .filter(from -> from.servesNothing() && !situation.pinned(from.region()))
+                .filter(from -> automatic() || from.drained())
+                .filter(from ->
+                        leaving.stream().noneMatch(users -> users.source().equals(from)))
+                .map(from -> new Users(
+                        from,
+                        from.shareIn(base),
+                        new Destinations(situation, from.region(), Refused.NOTHING).ranked(Target::usable)))
+                .toList();
+        Allocation later = new Allocation(situation, limits.andRulesOnShares(), base);
+        later.move(waiting);
+        return limits.reservingFor(base, later.plan());
     }
 
     /** The limits for partial moves. They get no room that a failover waits for. */

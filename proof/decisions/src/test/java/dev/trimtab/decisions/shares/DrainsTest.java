@@ -649,4 +649,48 @@ class DrainsTest {
                 end 25m
                 """.formatted(errors, at))).containsOnlyKeys(serving);
     }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "0s automation recommend;1m fail a 100% default",
+                "0s freeze f everything until 1h;1m fail a 100% default",
+                "1m fail a 20% default"
+            })
+    void drained_users_with_errors_get_scarce_room_first(String events) {
+        assertThat(lastSharesIn("default", """
+                region de 50%%
+                edge a weight=100
+                edge b capacity=50%%
+                %s
+                5m drain d a * until 1h
+                end 6m
+                """.formatted(events.replace(';', '\n'))))
+                .containsOnlyKeys("b");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "edge a weight=100;edge b capacity=50%, 1m1s drain d a de until 1h",
+        "edge a weight=100 warm=90% cold=20%;edge b warm=90% cold=20%;origin o capacity=20%, 2m drain d a de until 1h",
+        "edge a weight=100 warm=90% cold=20%;edge b warm=90% cold=20%;origin o capacity=20%;static s, 2m drain d a * until 1h"
+    })
+    void a_drain_in_a_working_region_does_not_delay_a_failover(String cdns, String drain) {
+        String outage = "region de 50%\n" + cdns.replace(';', '\n') + "\n1m fail a 100% default\nend 6m\n";
+
+        assertThat(lastSharesIn("default", outage + drain)).isEqualTo(lastSharesIn("default", outage));
+    }
+
+    @Test
+    void a_failover_that_a_freeze_holds_takes_no_room_from_a_drain() {
+        assertThat(lastSharesIn("de", """
+                region de 50%
+                edge a weight=100
+                edge b capacity=50%
+                0s freeze f everything until 1h
+                1m fail a 100% default
+                2m drain d a de until 1h
+                end 3m
+                """)).containsOnlyKeys("b");
+    }
 }
