@@ -5,7 +5,6 @@ import dev.trimtab.core.health.Verdict;
 import dev.trimtab.core.intervention.Intervention;
 import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.ProviderId;
-import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.plan.Move;
 import dev.trimtab.core.plan.OfferedFailover;
 import dev.trimtab.core.plan.Plan;
@@ -58,7 +57,7 @@ import java.util.stream.Stream;
  * milliseconds earlier, and would need its own scheduler.
  */
 public final class Reconciler {
-    /** Regions that leave a CDN within this time do so because of the same fault. */
+    /** Users who leave a CDN within this time do so because of the same fault. */
     private static final Duration SAME_FAULT = Duration.ofMinutes(10);
 
     /**
@@ -247,7 +246,7 @@ public final class Reconciler {
             SafetyReview.Input change = candidate
                     .asked()
                     .review(decision.current(), decision.wanted().orElseThrow(), decision.move());
-            if (!followsOtherRegion(candidate, decision) && !change.continuesDrain()) {
+            if (!continuesFailover(candidate, decision) && !change.continuesDrain()) {
                 changes.add(now);
             }
             publication = Optional.of(publication(decision, memory, candidate.input()));
@@ -279,22 +278,18 @@ public final class Reconciler {
         return input.fence().isPresent() ? input.records().driftAfter(memory.drift(), input.now()) : memory.drift();
     }
 
-    /**
-     * Whether the change only repeats in further regions what was done in another one: users leave the same CDNs
-     * because of the same fault. Such changes count as one for the change budget.
-     */
-    private static boolean followsOtherRegion(Candidate candidate, Decision decision) {
+    /** Whether users leave CDNs that others have just left, here or in another region. A failover is one change, however many parts it needs. */
+    private static boolean continuesFailover(Candidate candidate, Decision decision) {
         List<TargetStates.Key> losing = decision.sources();
         return decision.move() == Move.ESCAPE
                 && !losing.isEmpty()
-                && losing.stream().allMatch(from -> leftElsewhere(candidate, from.region(), from.cdn()));
+                && losing.stream().allMatch(from -> justLeft(candidate, from.cdn()));
     }
 
-    private static boolean leftElsewhere(Candidate candidate, RegionId region, CdnId cdn) {
+    private static boolean justLeft(Candidate candidate, CdnId cdn) {
         Instant faultBegan = candidate.input().now().minus(SAME_FAULT);
         return candidate.state().memory().targetStates().byRegionAndCdn().entrySet().stream()
-                .filter(entry -> entry.getKey().cdn().equals(cdn)
-                        && !entry.getKey().region().equals(region))
+                .filter(entry -> entry.getKey().cdn().equals(cdn))
                 .anyMatch(entry -> entry.getValue().state() instanceof TargetState.Out out
                         && out.since().isAfter(faultBegan));
     }

@@ -1,5 +1,6 @@
 package dev.trimtab.decisions.shares;
 
+import static dev.trimtab.decisions.shares.Runs.alarms;
 import static dev.trimtab.decisions.shares.Runs.lastShares;
 import static dev.trimtab.decisions.shares.Runs.run;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -362,5 +363,20 @@ class ColdCachesTest {
                 1m %s
                 end 20m
                 """.formatted(capacity, event))).containsOnlyKeys(serving);
+    }
+
+    @Test
+    void the_parts_of_a_failover_do_not_use_up_the_changes_of_the_hour() {
+        assertThat(alarms("""
+                edge a weight=100 warm=90% cold=20%
+                edge b warm=90% cold=20%
+                origin o capacity=20%
+                1m fail a 100% *
+                12m fail a 0% *
+                15m fail b 100% *
+                27m fail b 0% *
+                30m fail a 22% *
+                end 45m
+                """)).doesNotContain("changes-per-hour");
     }
 }
