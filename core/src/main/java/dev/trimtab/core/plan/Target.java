@@ -116,9 +116,16 @@ record Target(Situation situation, RegionId region, CdnId cdn) {
         }
         boolean lost = cacheUnused()
                 && state().out()
-                        .filter(out -> remembered().with(out).afterFault())
+                        .filter(out -> remembered().with(out).afterFault() && !sorryPageOutlasts(out))
                         .isPresent();
         return lost ? 0 : remembered().cache().at(heldBp(), situation.now());
+    }
+
+    /** Whether its outage was short, and users are still on a sorry page. Without that page, they would have stayed here. */
+    private boolean sorryPageOutlasts(TargetState.Out outage) {
+        return usable()
+                && verdict().sameUseSince().isBefore(outage.since().plus(LONG_OUTAGE))
+                && situation.targets(region).anyMatch(page -> page.sorryPage() && page.heldBp() > 0);
     }
 
     /** Whether it has users, and its cache is not full yet. */

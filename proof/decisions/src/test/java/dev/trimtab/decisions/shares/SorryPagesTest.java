@@ -331,4 +331,22 @@ class SorryPagesTest {
                 end 10m
                 """)).isEqualTo(Map.of("a", 3_000, "b", 7_000));
     }
+
+    @ParameterizedTest
+    @CsvSource({"3m30s, 6m, true", "7m, 8m30s, false"})
+    void users_leave_a_sorry_page_for_their_cdn_if_its_outage_was_too_short_to_empty_its_cache(
+            String recovery, String end, boolean back) {
+        Map<String, Integer> shares = lastShares("""
+                edge a weight=100 warm=90%% cold=20%%
+                edge b warm=90%% cold=20%%
+                origin o capacity=20%%
+                static s
+                1m fail a 100%% *
+                %s fail a 0%% *
+                end %s
+                """.formatted(recovery, end));
+
+        assertThat(shares.getOrDefault("a", 0) > 5_000).isEqualTo(back);
+        assertThat(shares.containsKey("s")).isEqualTo(!back);
+    }
 }
