@@ -35,6 +35,9 @@ final class FailoverAlarm {
     /** A target that fails from time to time raises one alarm, not one for each time. */
     private static final Duration OVER_AFTER = Duration.ofMinutes(5);
 
+    /** During many errors, a destination is proven again within this time, and the real blocker shows. */
+    private static final Duration PROOF_RETURNS = Duration.ofMinutes(1);
+
     private final EventSink events;
     private final TreeSet<SteeredName> failing = new TreeSet<>();
     private final Map<String, Open> open = new TreeMap<>();
@@ -49,7 +52,7 @@ final class FailoverAlarm {
     private record Open(BlockedFailover last, Set<CdnId> named, Instant confirmedAt) {
         /** Whether nearly all requests fail now, after minutes in which too few did for a failover. */
         boolean worsensTo(BlockedFailover present) {
-            return present.total() && last.at().isBefore(present.at().minus(OVER_AFTER));
+            return present.nearlyAllFail() && last.at().isBefore(present.at().minus(OVER_AFTER));
         }
 
         /** While users stay, this is true only every few minutes, so that a lucky moment rarely ends the alarm. */
@@ -91,7 +94,7 @@ final class FailoverAlarm {
                 .forEach(one -> blocked.putIfAbsent(one.blocker().key(), one));
         blocked.forEach((cause, one) -> {
             Open before = open.get(cause);
-            if (before == null && alreadyReported(one)) {
+            if (before == null && alreadyReported(one, round)) {
                 return;
             }
             Set<CdnId> named = new TreeSet<>(before == null ? Set.of() : before.named());
@@ -118,13 +121,15 @@ final class FailoverAlarm {
     }
 
     /** Proof comes and goes with intermittent errors. Its lack is no news for users who have no room or no provider anyway. */
-    private boolean alreadyReported(BlockedFailover blocked) {
+    private boolean alreadyReported(BlockedFailover blocked, RoundView round) {
         return blocked.blocker().kind() == Blocker.Kind.NO_PROVEN_DESTINATION
                 && open.values().stream()
                         .filter(other -> Set.of(Blocker.Kind.CAPACITY, Blocker.Kind.PROVIDER)
                                 .contains(other.last().blocker().kind()))
                         .anyMatch(other -> other.last().names().containsAll(blocked.names())
-                                && other.named().containsAll(blocked.cdns()));
+                                && other.named().containsAll(blocked.cdns())
+                                && (other.last().at().isAfter(round.at().minus(PROOF_RETURNS))
+                                        || other.last().goesOnIn(round)));
     }
 
     /** The time between two checks. */

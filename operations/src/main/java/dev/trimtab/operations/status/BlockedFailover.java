@@ -330,7 +330,7 @@ public record BlockedFailover(
     }
 
     /**
-     * Whether most of its users are still on a CDN with intermittent errors. A blocker shows only while the CDN is down, and such
+     * Whether more than half of its users are still on a CDN with intermittent errors. A blocker shows only while the CDN is down, and such
      * errors end that verdict by chance.
      */
     public boolean goesOnIn(RoundView round) {
@@ -349,6 +349,7 @@ public record BlockedFailover(
         if (impact.name().spec().target(cdn).isEmpty()) {
             return impact.name().uses(cdn);
         }
+        // A CDN that stays down shows its present blocker, and that is another one.
         boolean staysDown = impact.failing().stream()
                 .anyMatch(users -> users.cdn().equals(cdn)
                         && users.down()
@@ -363,7 +364,7 @@ public record BlockedFailover(
     }
 
     /** Whether nearly all requests of these users fail. */
-    public boolean total() {
+    public boolean nearlyAllFail() {
         return partBp >= NEARLY_ALL_BP;
     }
 

@@ -108,12 +108,24 @@ final class Blockers {
     /** Whether an earlier blocker is known to be gone, although no failover is due that would show it. */
     static boolean gone(Blocker earlier, RoundView round, Impact impact, CdnId target) {
         Blockers blockers = new Blockers(round, impact.name(), impact.region(), target);
-        if (earlier.nothingWorks()) {
-            return !blockers.withoutLastingErrors().isEmpty();
-        }
-        return earlier.lift() instanceof Remedy.End end
-                && impact.name().interventions().stream()
-                        .noneMatch(one -> one.id().equals(end.intervention().id()));
+        return switch (earlier.kind()) {
+            case FREEZE, PIN, DRAIN ->
+                earlier.lift() instanceof Remedy.End end
+                        && impact.name().interventions().stream()
+                                .noneMatch(one ->
+                                        one.id().equals(end.intervention().id()));
+            case APPROVAL -> impact.name().spec().automation() != Automation.RECOMMEND;
+            case PROVIDER, NO_LEADER ->
+                blockers.unwritable().isEmpty()
+                        && impact.name().syncStatuses().values().stream().allMatch(SyncStatus::inSync);
+            case CAPACITY ->
+                blockers.usable().stream()
+                        .anyMatch(cdn -> blockers.exceeded(cdn, impact.answered(), Shares.WHOLE)
+                                .isEmpty());
+            case NO_QUORUM, NOTHING_HEALTHY -> !blockers.withoutLastingErrors().isEmpty();
+            // Only a proposed move shows these.
+            case OWN_RULE, BUILT_IN_RULE, NO_PROVEN_DESTINATION, OBSERVE -> false;
+        };
     }
 
     /** What stops every write of a name. */

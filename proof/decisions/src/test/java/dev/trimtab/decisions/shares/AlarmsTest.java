@@ -438,6 +438,9 @@ class AlarmsTest {
     @ValueSource(
             strings = {
                 "0s freeze f everything until 10m;9m capacity b 50%",
+                "0s automation recommend;9m capacity b 50%;10m automation auto",
+                "0s capacity b 50%;5m fail b 25% *;10m capacity b 100%",
+                "0s api dns1 fails;5m fail b 25% *;10m api dns1 works",
                 "1m fail b 100% *;10m fail b 0% *;9m capacity b 50%"
             })
     void an_alarm_ends_with_its_cause_although_users_stay_with_some_errors(String events) {
