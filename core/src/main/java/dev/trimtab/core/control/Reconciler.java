@@ -242,19 +242,19 @@ public final class Reconciler {
         List<Instant> changes = new ArrayList<>(memory.changes());
         changes.removeIf(at -> !at.isAfter(now.minus(SafetyReview.HOUR)));
         Optional<Publication> publication = memory.publication();
+        // A name that was never published has not moved any users, so no CDN has to return in steps.
+        TargetStates states = publication.isEmpty() && !decision.writes()
+                ? TargetStates.NONE
+                : TargetMemory.after(outcome.situation(), outcome.moves().filter(moves -> decision.writes()));
         if (decision.writes()) {
             SafetyReview.Input change = candidate
                     .asked()
                     .review(decision.current(), decision.wanted().orElseThrow(), decision.move());
-            if (!continuesFailover(candidate, decision) && !change.continuesDrain()) {
+            if (!continuesFailover(decision, states, now) && !change.continuesDrain()) {
                 changes.add(now);
             }
             publication = Optional.of(publication(decision, memory, candidate.input()));
         }
-        // A name that was never published has not moved any users, so no CDN has to return in steps.
-        TargetStates states = publication.isEmpty()
-                ? TargetStates.NONE
-                : TargetMemory.after(outcome.situation(), outcome.moves().filter(moves -> decision.writes()));
         return new PlanStore.Memory(publication, states, changes, drift(candidate.input(), memory));
     }
 
@@ -278,20 +278,25 @@ public final class Reconciler {
         return input.fence().isPresent() ? input.records().driftAfter(memory.drift(), input.now()) : memory.drift();
     }
 
-    /** Whether users leave CDNs that others have just left, here or in another region. A failover is one change, however many parts it needs. */
-    private static boolean continuesFailover(Candidate candidate, Decision decision) {
+    /**
+     * Whether users leave CDNs that others have just left for the same fault, here or in another region. These parts of a failover
+     * count as one change.
+     *
+     * @param after the states after the move, in which a new fault has begun now
+     */
+    private static boolean continuesFailover(Decision decision, TargetStates after, Instant now) {
         List<TargetStates.Key> losing = decision.sources();
         return decision.move() == Move.ESCAPE
                 && !losing.isEmpty()
-                && losing.stream().allMatch(from -> justLeft(candidate, from.cdn()));
+                && losing.stream().allMatch(from -> leftEarlier(from.cdn(), after, now));
     }
 
-    private static boolean justLeft(Candidate candidate, CdnId cdn) {
-        Instant faultBegan = candidate.input().now().minus(SAME_FAULT);
-        return candidate.state().memory().targetStates().byRegionAndCdn().entrySet().stream()
+    private static boolean leftEarlier(CdnId cdn, TargetStates states, Instant now) {
+        return states.byRegionAndCdn().entrySet().stream()
                 .filter(entry -> entry.getKey().cdn().equals(cdn))
                 .anyMatch(entry -> entry.getValue().state() instanceof TargetState.Out out
-                        && out.since().isAfter(faultBegan));
+                        && out.since().isBefore(now)
+                        && out.since().isAfter(now.minus(SAME_FAULT)));
     }
 
     private static DesiredRecords desired(Candidate candidate, NameState state, Publication publication) {
