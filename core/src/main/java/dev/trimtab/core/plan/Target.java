@@ -116,15 +116,20 @@ record Target(Situation situation, RegionId region, CdnId cdn) {
         }
         boolean lost = cacheUnused()
                 && state().out()
-                        .filter(out -> remembered().with(out).afterFault() && !sorryPageOutlasts(out))
+                        .filter(out -> remembered().with(out).afterFault() && !shortOutageBehindSorryPage(out))
                         .isPresent();
         return lost ? 0 : remembered().cache().at(heldBp(), situation.now());
     }
 
-    /** Whether its outage was short, and users are still on a sorry page. Without that page, they would have stayed here. */
-    private boolean sorryPageOutlasts(TargetState.Out outage) {
+    /**
+     * Whether its outage was short, and users are still on a sorry page. Without that page, they would have stayed here. They may have
+     * left late, as after a freeze, so the failed probes must also be fewer than those of one window.
+     */
+    private boolean shortOutageBehindSorryPage(TargetState.Out left) {
+        Evidence evidence = verdict().evidence();
         return usable()
-                && verdict().sameUseSince().isBefore(outage.since().plus(LONG_OUTAGE))
+                && verdict().sameUseSince().isBefore(left.since().plus(LONG_OUTAGE))
+                && evidence.halfHour().failed() < evidence.window().probes()
                 && situation.targets(region).anyMatch(page -> page.sorryPage() && page.heldBp() > 0);
     }
 

@@ -333,7 +333,11 @@ class SorryPagesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"3m30s, 6m, true", "7m, 8m30s, false"})
+    @CsvSource({
+        "3m30s fail a 0% *, 6m, true",
+        "7m fail a 0% *, 8m30s, false",
+        "0s freeze f everything until 20m;22m fail a 0% *, 23m30s, false"
+    })
     void users_leave_a_sorry_page_for_their_cdn_if_its_outage_was_too_short_to_empty_its_cache(
             String recovery, String end, boolean back) {
         Map<String, Integer> shares = lastShares("""
@@ -342,9 +346,9 @@ class SorryPagesTest {
                 origin o capacity=20%%
                 static s
                 1m fail a 100%% *
-                %s fail a 0%% *
+                %s
                 end %s
-                """.formatted(recovery, end));
+                """.formatted(recovery.replace(';', '\n'), end));
 
         assertThat(shares.getOrDefault("a", 0) > 5_000).isEqualTo(back);
         assertThat(shares.containsKey("s")).isEqualTo(!back);
