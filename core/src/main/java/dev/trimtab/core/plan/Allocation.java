@@ -151,15 +151,17 @@ final class Allocation {
                 .toList();
     }
 
-    /** The order in which users of a failed CDN get room. It matters only if users of another one get no page at all. */
+    /** The order in which users get scarce room. */
     private enum Priority {
-        /** Their CDN is dead and its cache cold. Their misses count for the origin already, so they need little of its room. */
         FIRST,
         NORMAL,
-        /** Their CDN still answers some requests. */
         LAST
     }
 
+    /**
+     * In a failover, the order matters only if users of another CDN get no page at all. Last are those whose CDN still answers some
+     * requests. First are those of a dead CDN with a cold cache: their misses count for the origin already, so they need little of its room.
+     */
     private Priority priority(Users users, List<Users> all) {
         Target from = users.source();
         boolean othersGetNothing = all.stream()
@@ -192,8 +194,9 @@ final class Allocation {
     List<Users> drain(List<Users> all, Function<Target, Ranking> others, boolean moveOthers) {
         UnaryOperator<Users> movable = users ->
                 moveOthers ? users : users.part(users.bp() - users.source().heldBp());
-        Map<Integer, List<Users>> worstFirst = all.stream()
-                .collect(Collectors.groupingBy(users -> healthRank(users.source()), TreeMap::new, Collectors.toList()));
+        Map<Priority, List<Users>> worstFirst = all.stream()
+                .collect(Collectors.groupingBy(
+                        users -> priorityInDrain(users.source()), TreeMap::new, Collectors.toList()));
         if (worstFirst.size() < 2
                 || with(use).moveWithRoom(all, others, movable).isEmpty()) {
             return moveWithRoom(all, others, movable);
@@ -202,11 +205,11 @@ final class Allocation {
         return moveWithRoom(stillThere(all), others, movable);
     }
 
-    private static int healthRank(Target from) {
+    private static Priority priorityInDrain(Target from) {
         if (from.servesNothing()) {
-            return 0;
+            return Priority.FIRST;
         }
-        return from.verdict().state().fails() || from.showsErrors() ? 1 : 2;
+        return from.verdict().state().fails() || from.showsErrors() ? Priority.NORMAL : Priority.LAST;
     }
 
     /** @param movable those of a target's users who may make room */

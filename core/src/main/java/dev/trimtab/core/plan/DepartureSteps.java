@@ -121,13 +121,14 @@ record DepartureSteps(
         };
     }
 
-    /** Drained users who get pages leave room for those who get none, and only wait for reports or for the next part of their move. */
+    /** The limits for a drain. It leaves room for users who get no page at all, because their move may pause between its parts. */
     private CapacityLimits forDrain(Plan base, List<Users> leaving) {
         if (limits.none() || leaving.stream().allMatch(users -> users.source().servesNothing())) {
             return limits;
         }
         List<Users> waiting = situation.allTargets().stream()
                 .filter(from -> from.servesNothing() && !situation.pinned(from.region()))
+                // A failover that waits for an operator takes no room.
                 .filter(from -> automatic() || from.drained())
                 .filter(from ->
                         leaving.stream().noneMatch(users -> users.source().equals(from)))

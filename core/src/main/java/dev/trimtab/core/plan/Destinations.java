@@ -2,6 +2,7 @@ package dev.trimtab.core.plan;
 
 import dev.trimtab.core.health.Verdict;
 import dev.trimtab.core.name.RegionId;
+import dev.trimtab.core.spec.CdnKind;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -47,9 +48,9 @@ record Destinations(Situation situation, RegionId region, Planner.Refused refuse
         }
     }
 
-    private record Place(Rank rank, int betterEdges) {
+    private record Place(Rank rank, int betterTargets) {
         static final Comparator<Place> BEST_FIRST =
-                Comparator.comparing(Place::rank).thenComparingInt(Place::betterEdges);
+                Comparator.comparing(Place::rank).thenComparingInt(Place::betterTargets);
     }
 
     /** Targets that may take users. */
@@ -82,7 +83,7 @@ record Destinations(Situation situation, RegionId region, Planner.Refused refuse
                         to -> place(
                                 to,
                                 all.stream()
-                                        .filter(edge -> better.test(edge, to))
+                                        .filter(other -> better.test(other, to))
                                         .toList(),
                                 inUse),
                         () -> new TreeMap<>(Place.BEST_FIRST),
@@ -147,11 +148,11 @@ record Destinations(Situation situation, RegionId region, Planner.Refused refuse
         return limits.regionsShare(edge) && !limits.roomFor(Target::leaving, edge);
     }
 
-    /** Whatever its own rank is, a target comes after the edges that are far better. */
+    /** Whatever its own rank is, a target comes after those that are far better. */
     private static Place place(Target to, List<Target> better, Predicate<Target> inUse) {
         Rank last = rank(to, inUse.test(to));
-        for (Target edge : better) {
-            last = Collections.max(List.of(last, rank(edge, inUse.test(edge))));
+        for (Target other : better) {
+            last = Collections.max(List.of(last, rank(other, inUse.test(other))));
         }
         return new Place(last, better.size());
     }
@@ -188,9 +189,9 @@ record Destinations(Situation situation, RegionId region, Planner.Refused refuse
                 && !TargetComparison.hasMoreErrors(edge.verdict(), other.verdict());
     }
 
-    /** Whether an origin comes before an edge with reported errors. That takes many, and no other edge with as many: the origin may cause them. */
+    /** Whether an origin comes before an edge with reported errors. That takes many, and no healthy CDN with as many: the origin may cause them. */
     private static boolean bypassesReportedErrors(Target origin, Target edge) {
-        return !origin.edge()
+        return origin.spec().kind() == CdnKind.ORIGIN
                 && SignalGate.errorsUnseenByProbes(edge) >= SignalGate.failingPart(origin) + TargetComparison.MANY
                 && origin.faultless()
                 && !origin.drained()

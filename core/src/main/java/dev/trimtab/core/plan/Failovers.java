@@ -152,8 +152,8 @@ record Failovers(Situation situation, RegionId region, Planner.Refused refused) 
         boolean lasting = (from.longDead() && failsNearlyAlways(failing))
                 || targets().anyMatch(page -> sorryPageDue(page, failing));
         Guard guard = whileFaultMayEnd(from)
-                .and(inOrder.unless(to -> lasting && betterThanNothing(to)))
                 .and(to -> reportedWorse(from, to))
+                .and(inOrder.unless(to -> lasting && betterThanNothing(to)))
                 .and(to -> Guard.when(toEdge && !to.usable(), () -> "a working edge comes before " + to));
         Optional<Departure> departure =
                 guarded(from, guard, keeps, to -> !to.verdict().state().fails());

@@ -67,11 +67,12 @@ final class SignalGate {
 
     /**
      * The reported errors of an edge that no probe explains, if they are above its limit; otherwise 0. A signal lags and counts all
-     * regions together, so it may still show an outage that is over, or one in another region.
+     * regions together, so it may still show an outage that is over, or one in another region. Without users, it counts only robots.
      */
     static double errorsUnseenByProbes(Target edge) {
         boolean unseen = edge.edge()
                 && errors(edge).isPresent()
+                && edge.inAllRegions().anyMatch(there -> there.heldBp() > 0)
                 && edge.inAllRegions().allMatch(there -> there.in() && !there.leaving() && !there.showsErrors());
         return unseen ? errorRatio(edge) : 0;
     }

@@ -23,7 +23,7 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Signals hold returns and rebalancing, and never a failover. */
+/** Signals hold returns and rebalancing, and never a failover from a dead CDN. */
 class SignalGateTest {
     private static final Reading AWAY = new Reading.Unknown("no answer from prometheus");
     private static final Duration LONG = Duration.ofHours(2);
@@ -92,7 +92,7 @@ class SignalGateTest {
     }
 
     @Test
-    void errors_of_users_neither_start_nor_hold_a_failover() {
+    void errors_of_users_start_no_failover_and_keep_nobody_on_a_dead_cdn() {
         PlanBench bench = new PlanBench();
         bench.cdn(Specs.edge(B).signals(Measure.ERROR_RATIO));
         bench.readings.put("b-errorRatio", new Reading.Known(0.5));
@@ -101,7 +101,8 @@ class SignalGateTest {
 
         bench.says(A, Verdict.State.UNHEALTHY, 1);
         bench.after(Duration.ofSeconds(10));
-        assertThat(bench.share(B)).isEqualTo(10_000);
+        assertThat(bench.share(ORIGIN)).as("all that it can carry").isEqualTo(1_350);
+        assertThat(bench.share(B)).isEqualTo(8_650);
     }
 
     @Test

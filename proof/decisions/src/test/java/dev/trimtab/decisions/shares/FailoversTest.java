@@ -522,16 +522,16 @@ class FailoversTest {
 
     @ParameterizedTest
     @CsvSource({
-        "1m signal b 80%, true",
-        "1m signal b 30%, false",
-        "1m signal b 80%;1m signal c 60%, false",
-        "1m fail b 100% *;1m signal b 80%;3m fail b 0% *, false"
+        "edge b standby=1%;1m signal b 80%, true",
+        "edge b;1m signal b 80%, false",
+        "edge b standby=1%;1m signal b 30%, false",
+        "edge b standby=1%;1m signal b 80%;1m signal c 60%, false",
+        "edge b weight=9;1m fail b 100% *;1m signal b 80%;3m fail b 0% *, false"
     })
     void the_origin_comes_before_a_cdn_with_many_reported_errors_that_nothing_explains(
             String events, boolean toOrigin) {
         assertThat(lastShares("""
                 edge a weight=100
-                edge b
                 edge c capacity=1%%
                 origin o
                 %s
