@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** How users leave a target that is above its limit or near it. */
 @Tag("slow")
@@ -490,5 +491,20 @@ class OverloadsTest {
                 seed 3
                 end 90m
                 """)).hasSizeLessThanOrEqualTo(2);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"3m silent de-0,de-1,de-2", "1m pin p de a=100% until 2h"})
+    void a_region_relieves_its_last_edge_when_the_other_region_cannot(String event) {
+        assertThat(lastSharesIn("default", """
+                region de 50%%
+                edge a weight=50 capacity=80%%
+                edge b weight=50
+                origin o
+                2m fail b 100%% *
+                %s
+                6m demand 220%%
+                end 10m
+                """.formatted(event))).isEqualTo(Map.of("a", 100, "o", 9_900));
     }
 }
