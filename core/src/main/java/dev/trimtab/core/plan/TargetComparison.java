@@ -415,18 +415,25 @@ public final class TargetComparison {
      * restart after a run of errors.
      */
     static boolean staysFarWorse(Verdict target, Verdict other) {
+        return staysWorseBy(LARGE, target, other);
+    }
+
+    private static boolean staysWorseBy(double ratio, Verdict target, Verdict other) {
         Evidence own = target.evidence();
         ProbeCounts window = own.window();
-        boolean inWindow = window.ratio() - other.evidence().window().ratio() >= LARGE && !inOneNetwork(own);
+        boolean inWindow = window.ratio() - other.evidence().window().ratio() >= ratio && !inOneNetwork(own);
         return (inWindow || large(target, other)) && !certainlyOver(own, Math.max(LARGE, window.ratio()));
     }
 
-    /** Whether a DEGRADED target may be far worse than a healthy one. After a restart, too few probes are known to rule that out. */
+    /**
+     * Whether a DEGRADED target may be far worse than a healthy one. By chance, a window may show only half of its errors. After a restart,
+     * too few probes are known to rule that out.
+     */
     public static boolean mayBeFarWorse(Verdict target, Verdict other) {
         return target.state() == Verdict.State.DEGRADED
                 && !target.slowOnly()
                 && other.state() == Verdict.State.HEALTHY
-                && (target.evidence().window().probes() < LOOKS_MIN || staysFarWorse(target, other));
+                && (target.evidence().window().probes() < LOOKS_MIN || staysWorseBy(FEW, target, other));
     }
 
     private static boolean inOneNetwork(Evidence evidence) {

@@ -693,4 +693,19 @@ class DrainsTest {
                 end 3m
                 """)).containsOnlyKeys("b");
     }
+
+    @ParameterizedTest
+    @CsvSource({"25, 4, true", "25, 14, true", "6, 4, false"})
+    void a_few_lucky_probes_allow_no_drain_onto_lasting_errors(int errors, int seed, boolean refused) {
+        assertThat(run("""
+                edge a weight=50
+                edge b weight=50
+                origin o
+                1m fail a 100%% *
+                3m fail a %d%% *
+                15m drain d b * until 2h
+                seed %d
+                end 16m
+                """.formatted(errors, seed)).refused()).hasSize(refused ? 1 : 0);
+    }
 }
