@@ -226,7 +226,8 @@ final class Goals {
         Optional<String> waits = SignalGate.holds(to)
                 .filter(why -> strandedBp(to) == 0)
                 .or(to.returns()::networkFault)
-                .or(() -> NewOutage.missingProof(to));
+                .or(() -> NewOutage.missingProof(to))
+                .or(() -> faultFromOtherRegion(to));
         if (waits.isPresent()) {
             return new Cap(0, waits);
         }
@@ -247,6 +248,16 @@ final class Goals {
         return SignalGate.errors(to)
                 .map(why -> most.orLess(Cap.at(to.heldBp() + strandedBp(to), why)))
                 .orElse(most);
+    }
+
+    /** Holds a CDN with errors that users have left in another region. Its verdict here may only lag behind. */
+    private static Optional<String> faultFromOtherRegion(Target to) {
+        return to.inAllRegions()
+                .filter(there -> !there.in() && (there.unhealthy() || there.failsPartly()))
+                .filter(there -> TargetComparison.mayShareFault(there.verdict(), to.verdict()))
+                .findFirst()
+                .map(there -> "users have left it in " + there.region() + ", and it may fail as often here ("
+                        + to.healthInNumbers() + ")");
     }
 
     /** Why users who have left a slow CDN for a standby stay there: this target could not have taken them directly. */

@@ -506,4 +506,18 @@ class PartialFaultsTest {
                 .contains("a is degraded and keeps 100 %: b works, but may take no users (it is drained)")
                 .doesNotContain("once it has worked");
     }
+
+    @Test
+    void weights_send_nobody_to_errors_that_users_have_just_left_in_another_region() {
+        assertThat(run("""
+                region de 40%
+                region default 60%
+                edge a weight=50
+                edge c weight=50 capacity=70%
+                origin o
+                1m fail a 25% *
+                seed 2
+                end 8m
+                """).shares()).allMatch(answer -> answer.bp().getOrDefault("a", 0) <= 5_000);
+    }
 }
