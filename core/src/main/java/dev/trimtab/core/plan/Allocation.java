@@ -343,7 +343,7 @@ final class Allocation {
                 .toList();
         List<Users> movable = others.map(users -> users.onlyTo(to -> limit.origin() || !awaited.contains(to)))
                 .filter(Users::mayMove)
-                .map(this::keepingAnEdge)
+                .map(Users::keepingAnEdge)
                 .toList();
         // A full origin is their last choice: a CDN loads it less, even with a cold cache.
         List<Users> following = waiting.stream()
@@ -394,13 +394,6 @@ final class Allocation {
                 && others.stream()
                         .anyMatch(other ->
                                 other.to().cdns().contains(users.source().cdn()));
-    }
-
-    /** A few users stay on an edge if the others can only go to an origin. Otherwise the rule {@code live-edge} could hold all moves. */
-    private Users keepingAnEdge(Users users) {
-        return users.source().edge() && users.to().all().noneMatch(Target::edge)
-                ? users.part(users.bp() - CapacityLimits.TRICKLE_BP)
-                : users;
     }
 
     /** Tenths of the movable load, which leave some room to spare. Then an even exchange, which fits even if all limits are reached. */

@@ -227,7 +227,7 @@ final class Goals {
                 .filter(why -> strandedBp(to) == 0)
                 .or(to.returns()::networkFault)
                 .or(() -> NewOutage.missingProof(to))
-                .or(() -> faultFromOtherRegion(to));
+                .or(() -> leftElsewhereForSameErrors(to));
         if (waits.isPresent()) {
             return new Cap(0, waits);
         }
@@ -251,9 +251,9 @@ final class Goals {
     }
 
     /** Holds a CDN with errors that users have left in another region. Its verdict here may only lag behind. */
-    private static Optional<String> faultFromOtherRegion(Target to) {
+    private static Optional<String> leftElsewhereForSameErrors(Target to) {
         return to.inAllRegions()
-                .filter(there -> !there.in() && (there.unhealthy() || there.failsPartly()))
+                .filter(there -> !there.in() && !there.drained() && (there.unhealthy() || there.failsPartly()))
                 .filter(there -> TargetComparison.mayShareFault(there.verdict(), to.verdict()))
                 .findFirst()
                 .map(there -> "users have left it in " + there.region() + ", and it may fail as often here ("

@@ -115,19 +115,13 @@ record Overloads(Situation situation, CapacityLimits limits) {
                 // A CDN that returns after a fault keeps to its steps while the others of its group have room.
                 Ranking to =
                         Overflow.insteadOf(from, full, recovered).lastInGroup((one, group) -> one.returnsAfterFault());
-                int bp = Math.min((int) Math.ceil(from.shareIn(plan) * part), from.shareIn(plan) - keptBp(from, plan));
-                Users users = new Users(from, Math.max(0, bp), to.only(worse.negate()));
+                Users users = new Users(from, from.shareIn(plan), to.only(worse.negate()))
+                        .keepingAnEdge()
+                        .part((int) Math.ceil(from.shareIn(plan) * part));
                 leaving.merge(from.key(), users, (one, other) -> one.bp() > other.bp() ? one : other);
             }
         }
         return List.copyOf(leaving.values());
-    }
-
-    /** A few users stay on the last edge in use. Otherwise the rule {@code live-edge} could hold the whole move. */
-    private int keptBp(Target from, Plan plan) {
-        boolean last = from.edge()
-                && from.others().noneMatch(other -> other.edge() && other.usable() && other.shareIn(plan) > 0);
-        return last && !situation.oneAnswer() ? CapacityLimits.TRICKLE_BP : 0;
     }
 
     /** Whether a target takes users only of one that is above its limit, not of one that is in its reserve. */

@@ -415,13 +415,14 @@ public final class TargetComparison {
      * restart after a run of errors.
      */
     static boolean staysFarWorse(Verdict target, Verdict other) {
-        return staysWorseBy(LARGE, target, other);
+        return staysFarWorse(LARGE, target, other);
     }
 
-    private static boolean staysWorseBy(double ratio, Verdict target, Verdict other) {
+    /** @param difference of the failure ratios in the window that suffices */
+    private static boolean staysFarWorse(double difference, Verdict target, Verdict other) {
         Evidence own = target.evidence();
         ProbeCounts window = own.window();
-        boolean inWindow = window.ratio() - other.evidence().window().ratio() >= ratio && !inOneNetwork(own);
+        boolean inWindow = window.ratio() - other.evidence().window().ratio() >= difference && !inOneNetwork(own);
         return (inWindow || large(target, other)) && !certainlyOver(own, Math.max(LARGE, window.ratio()));
     }
 
@@ -433,7 +434,7 @@ public final class TargetComparison {
         return target.state() == Verdict.State.DEGRADED
                 && !target.slowOnly()
                 && other.state() == Verdict.State.HEALTHY
-                && (target.evidence().window().probes() < LOOKS_MIN || staysWorseBy(FEW, target, other));
+                && (target.evidence().window().probes() < LOOKS_MIN || staysFarWorse(LARGE * HALF, target, other));
     }
 
     private static boolean inOneNetwork(Evidence evidence) {

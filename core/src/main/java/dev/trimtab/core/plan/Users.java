@@ -39,6 +39,13 @@ record Users(RegionId region, Optional<Target> from, int bp, Ranking to) {
         return part(bp - (source().heldBp() - source().shareIn(plan)));
     }
 
+    /** A few stay on an edge if the others can only go to an origin. Otherwise the rule {@code live-edge} could hold all moves. */
+    Users keepingAnEdge() {
+        return source().edge() && !source().situation().oneAnswer() && to.all().noneMatch(Target::edge)
+                ? part(bp - CapacityLimits.TRICKLE_BP)
+                : this;
+    }
+
     Users onlyTo(Predicate<Target> allowed) {
         return toward(to.only(allowed));
     }

@@ -36,7 +36,7 @@ final class FailoverAlarm {
     private static final Duration OVER_AFTER = Duration.ofMinutes(5);
 
     /** During many errors, a destination is proven again within this time, and the real blocker shows. */
-    private static final Duration PROOF_RETURNS = Duration.ofMinutes(1);
+    private static final Duration PROOF_GAP_MAX = Duration.ofMinutes(1);
 
     private final EventSink events;
     private final TreeSet<SteeredName> failing = new TreeSet<>();
@@ -128,7 +128,7 @@ final class FailoverAlarm {
                                 .contains(other.last().blocker().kind()))
                         .anyMatch(other -> other.last().names().containsAll(blocked.names())
                                 && other.named().containsAll(blocked.cdns())
-                                && (other.last().at().isAfter(round.at().minus(PROOF_RETURNS))
+                                && (other.last().at().isAfter(round.at().minus(PROOF_GAP_MAX))
                                         || other.last().goesOnIn(round)));
     }
 

@@ -507,4 +507,19 @@ class OverloadsTest {
                 end 10m
                 """.formatted(event))).isEqualTo(Map.of("a", 100, "o", 9_900));
     }
+
+    @ParameterizedTest
+    @CsvSource({"edge b weight=50 capacity=40%, 'a,b,o'", "edge b weight=50;2m fail b 100% *;9m fail b 0% *, 'b,o'"})
+    void a_few_users_stay_on_overloaded_edges_only_while_no_other_edge_can_take_them(String events, String used) {
+        assertThat(lastSharesIn("default", """
+                region de 50%%
+                edge a weight=50 capacity=40%%
+                origin o
+                %s
+                3m silent de-0,de-1,de-2
+                6m demand 220%%
+                end 20m
+                """.formatted(events.replace(';', '\n'))))
+                .containsOnlyKeys(used.split(","));
+    }
 }
