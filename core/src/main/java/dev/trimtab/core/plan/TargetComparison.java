@@ -415,11 +415,11 @@ public final class TargetComparison {
      * restart after a run of errors.
      */
     static boolean staysFarWorse(Verdict target, Verdict other) {
-        return staysFarWorse(LARGE, target, other);
+        return staysWorseBy(LARGE, target, other);
     }
 
     /** @param difference of the failure ratios in the window that suffices */
-    private static boolean staysFarWorse(double difference, Verdict target, Verdict other) {
+    private static boolean staysWorseBy(double difference, Verdict target, Verdict other) {
         Evidence own = target.evidence();
         ProbeCounts window = own.window();
         boolean inWindow = window.ratio() - other.evidence().window().ratio() >= difference && !inOneNetwork(own);
@@ -434,7 +434,7 @@ public final class TargetComparison {
         return target.state() == Verdict.State.DEGRADED
                 && !target.slowOnly()
                 && other.state() == Verdict.State.HEALTHY
-                && (target.evidence().window().probes() < LOOKS_MIN || staysFarWorse(LARGE * HALF, target, other));
+                && (target.evidence().window().probes() < LOOKS_MIN || staysWorseBy(LARGE * HALF, target, other));
     }
 
     private static boolean inOneNetwork(Evidence evidence) {
