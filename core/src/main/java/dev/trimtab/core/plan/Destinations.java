@@ -189,7 +189,7 @@ record Destinations(Situation situation, RegionId region, Planner.Refused refuse
                 && !TargetComparison.hasMoreErrors(edge.verdict(), other.verdict());
     }
 
-    /** Whether an origin comes before an edge with reported errors. That takes many, and no healthy CDN with as many: the origin may cause them. */
+    /** Whether an origin comes before an edge with reported errors. The origin may cause them, so they must be many, and no other healthy CDN may report many. */
     private static boolean bypassesReportedErrors(Target origin, Target edge) {
         return origin.spec().kind() == CdnKind.ORIGIN
                 && SignalGate.errorsUnseenByProbes(edge) >= SignalGate.failingPart(origin) + TargetComparison.MANY

@@ -166,8 +166,8 @@ record Failovers(Situation situation, RegionId region, Planner.Refused refused) 
     }
 
     /**
-     * Holds an edge at which more requests of users fail than at a target with random errors, which is UNHEALTHY only by chance. A signal
-     * may be wrong, so it keeps nobody on a target that fails half of its probes.
+     * Holds a failover from a target with intermittent errors if the destination reports more errors. A signal may be wrong, so the
+     * hold ends when half of the source's probes fail.
      */
     private static Optional<String> reportedWorse(Target from, Target to) {
         boolean worse = SignalGate.errorsUnseenByProbes(to) > Math.max(from.failingPages(), SignalGate.errorRatio(from))

@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Whether signals let a return, a rebalancing or a partial move give a CDN more users. They hold no operator, and a
- * failover only from random errors, see {@link Failovers}. Only signals that are configured can hold anything.
+ * Whether signals let a return, a rebalancing or a partial move give a CDN more users. They never hold a drain or pin.
+ * {@link Failovers} says when they hold a failover. Only signals that are configured can hold anything.
  *
  * <p>Signals start no failover: no number about real users is reliable enough to move them.
  */
@@ -67,7 +67,7 @@ final class SignalGate {
 
     /**
      * The reported errors of an edge that no probe explains, if they are above its limit; otherwise 0. A signal lags and counts all
-     * regions together, so it may still show an outage that is over, or one in another region. Without users, it counts only robots.
+     * regions together, so it may still show an outage that is over, or one in another region. At an edge without users, it counts only bots.
      */
     static double errorsUnseenByProbes(Target edge) {
         boolean unseen = edge.edge()

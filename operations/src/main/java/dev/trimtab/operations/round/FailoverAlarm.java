@@ -120,7 +120,7 @@ final class FailoverAlarm {
         }
     }
 
-    /** Proof comes and goes with intermittent errors. Its lack is no news for users who have no room or no provider anyway. */
+    /** Whether an alarm about capacity or a provider covers these users. Missing proof then needs no second one: with intermittent errors, it comes and goes. */
     private boolean alreadyReported(BlockedFailover blocked, RoundView round) {
         return blocked.blocker().kind() == Blocker.Kind.NO_PROVEN_DESTINATION
                 && open.values().stream()

@@ -69,7 +69,7 @@ public record BlockedFailover(
 
     private static final Duration SAME_INCIDENT = Duration.ofMinutes(15);
 
-    /** Intermittent errors rarely keep a target down for so long. */
+    /** A target that is down for this long has shown its present blocker. */
     private static final Duration STAYS_DOWN = Duration.ofMinutes(2);
 
     /** A smaller growth is not worth a word: present shares are estimates. */
