@@ -126,22 +126,37 @@ final class Allocation {
 
     /**
      * Moves users of failed targets with {@link #moveWithRoom}. If the room does not suffice for all, their {@link Priority} decides.
-     * Returns those who stay.
+     * Only the rest get a failing edge or a sorry page. Returns those who stay.
      */
     List<Users> failOver(List<Users> all, Function<Target, Ranking> others) {
-        Map<Priority, List<Users>> byPriority = all.stream()
-                .collect(Collectors.groupingBy(users -> priority(users, all), TreeMap::new, Collectors.toList()));
-        List<Users> served = toWorkingTargets(all);
-        if (byPriority.size() < 2 || with(use).moveWithRoom(served, others).isEmpty()) {
-            List<Users> left = moveWithRoom(served, others);
-            if (served.equals(all)) {
+        return byPriority(
+                all, users -> priority(users, all), this::toWorkingTargets, others, UnaryOperator.identity());
+    }
+
+    /**
+     * Moves all users together if the room suffices, and otherwise one {@link Priority} after the other. Returns those who stay.
+     *
+     * @param firstChoice limits their destinations until all have had their turn
+     */
+    private List<Users> byPriority(
+            List<Users> all,
+            Function<Users, Priority> priority,
+            UnaryOperator<List<Users>> firstChoice,
+            Function<Target, Ranking> others,
+            UnaryOperator<Users> movable) {
+        List<Users> first = firstChoice.apply(all);
+        Map<Priority, List<Users>> groups =
+                first.stream().collect(Collectors.groupingBy(priority, TreeMap::new, Collectors.toList()));
+        if (groups.size() < 2 || with(use).moveWithRoom(first, others, movable).isEmpty()) {
+            List<Users> left = moveWithRoom(first, others, movable);
+            if (first.equals(all)) {
                 return left;
             }
         } else {
-            byPriority.values().forEach(together -> moveWithRoom(toWorkingTargets(together), others));
+            groups.values().forEach(together -> moveWithRoom(together, others, movable));
         }
-        // Those who moved last may have freed room. Only the rest get a failing edge or a sorry page.
-        return moveWithRoom(stillThere(all), others);
+        // Those who moved last may have freed room.
+        return moveWithRoom(stillThere(all), others, movable);
     }
 
     private List<Users> stillThere(List<Users> all) {
@@ -194,15 +209,7 @@ final class Allocation {
     List<Users> drain(List<Users> all, Function<Target, Ranking> others, boolean moveOthers) {
         UnaryOperator<Users> movable = users ->
                 moveOthers ? users : users.part(users.bp() - users.source().heldBp());
-        Map<Priority, List<Users>> worstFirst = all.stream()
-                .collect(Collectors.groupingBy(
-                        users -> priorityInDrain(users.source()), TreeMap::new, Collectors.toList()));
-        if (worstFirst.size() < 2
-                || with(use).moveWithRoom(all, others, movable).isEmpty()) {
-            return moveWithRoom(all, others, movable);
-        }
-        worstFirst.values().forEach(together -> moveWithRoom(together, others, movable));
-        return moveWithRoom(stillThere(all), others, movable);
+        return byPriority(all, users -> priorityInDrain(users.source()), UnaryOperator.identity(), others, movable);
     }
 
     private static Priority priorityInDrain(Target from) {

@@ -9,6 +9,7 @@ import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.plan.ShareDivision;
 import dev.trimtab.core.plan.Situation;
 import dev.trimtab.core.plan.StepClock;
+import dev.trimtab.core.plan.TargetComparison;
 import dev.trimtab.core.plan.TargetState;
 import dev.trimtab.core.plan.TargetStates;
 import dev.trimtab.core.port.PlanStore;
@@ -164,5 +165,10 @@ public record NameView(
     /** Empty for a region or a CDN that the name does not have. */
     public Optional<Verdict> verdict(RegionId region, CdnId cdn) {
         return Optional.ofNullable(verdicts.get(region)).map(ofRegion -> ofRegion.get(cdn));
+    }
+
+    /** See {@link TargetComparison#keepsFailing}. */
+    public boolean keepsFailing(RegionId region, CdnId cdn) {
+        return verdict(region, cdn).filter(TargetComparison::keepsFailing).isPresent();
     }
 }

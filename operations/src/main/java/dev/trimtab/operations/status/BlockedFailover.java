@@ -7,7 +7,6 @@ import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.name.Shares;
 import dev.trimtab.core.name.SteeredName;
-import dev.trimtab.core.plan.TargetComparison;
 import dev.trimtab.core.spec.FailureClass;
 import dev.trimtab.core.status.NameView;
 import dev.trimtab.core.status.RoundView;
@@ -309,7 +308,7 @@ public record BlockedFailover(
         }
         Sentence errors = cause.equals(FailingShare.SORRY_PAGE)
                 ? Sentence.SORRY_PAGE
-                : partBp < NEARLY_ALL_BP ? Sentence.REQUESTS_SINCE : Sentence.ERRORS;
+                : nearlyAllFail() ? Sentence.ERRORS : Sentence.REQUESTS_SINCE;
         return Phrases.blocked(
                 errors.with(
                         "users", users,
@@ -356,10 +355,7 @@ public record BlockedFailover(
                         && users.seenSince().isBefore(round.at().minus(STAYS_DOWN)));
         return !staysDown
                 && 2 * impact.answered().asking(cdn) > keptBp
-                && impact.name()
-                        .verdict(impact.region(), cdn)
-                        .filter(TargetComparison::keepsFailing)
-                        .isPresent()
+                && impact.name().keepsFailing(impact.region(), cdn)
                 && !Blockers.gone(blocker, round, impact, cdn);
     }
 

@@ -729,11 +729,7 @@ final class Blockers {
 
     /** The other usable targets, except those that are usable only between their errors. */
     private List<CdnId> withoutLastingErrors() {
-        return usable().stream().filter(cdn -> !keepsFailing(cdn)).toList();
-    }
-
-    private boolean keepsFailing(CdnId cdn) {
-        return name.verdict(region, cdn).filter(TargetComparison::keepsFailing).isPresent();
+        return usable().stream().filter(cdn -> !name.keepsFailing(region, cdn)).toList();
     }
 
     /** Other targets with one of these verdicts in this region. Sorry pages have no verdict. */
