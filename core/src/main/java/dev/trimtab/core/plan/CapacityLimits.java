@@ -236,14 +236,6 @@ public final class CapacityLimits {
         return more;
     }
 
-    /** With no more load under some limits than a plan causes, because a failover waits for that room. */
-    CapacityLimits reserving(List<Limit> awaited, Plan present) {
-        CapacityLimits more = new CapacityLimits(this, tolerated);
-        awaited.forEach(limit -> more.limits.add(new Limit(
-                limit.cdn(), "failovers come first: present load", false, limit.cost(), limit.load(present))));
-        return more;
-    }
-
     /** Without the room that a change of other users needs. */
     CapacityLimits reservingFor(Plan present, Plan later) {
         CapacityLimits more = new CapacityLimits(this, tolerated);

@@ -114,41 +114,43 @@ record DepartureSteps(
     }
 
     private CapacityLimits limitsFor(Plan base, List<Users> leaving, Refused refused) {
-        return switch (why) {
-            case OPERATOR -> forDrain(base, leaving);
-            case RELIEF -> forRelief(base, leaving, refused);
-            default -> limits;
-        };
+        if (why == Why.FAILOVER) {
+            return limits;
+        }
+        CapacityLimits room = afterFailovers(base, leaving);
+        if (why == Why.OPERATOR) {
+            return room;
+        }
+        room = PartialMoves.withStepsInHoldDown(situation, room);
+        List<Users> moving = leaving.stream().filter(Users::mayMove).toList();
+        // A rule may keep users of an ending CDN from their final shares.
+        return refused.equals(Refused.NOTHING) ? goals.cappedAtFinalShares(room, moving) : room;
     }
 
-    /** The limits for a drain. It leaves room for users who get no page at all, because their move may pause between its parts. */
-    private CapacityLimits forDrain(Plan base, List<Users> leaving) {
+    /** The limits without the room that users of failed targets need. Their move may pause between its parts. */
+    private CapacityLimits afterFailovers(Plan base, List<Users> leaving) {
         if (limits.none() || leaving.stream().allMatch(users -> users.source().servesNothing())) {
             return limits;
         }
-        List<Users> waiting = situation.allTargets().stream()
-                .filter(from -> from.servesNothing() && !situation.pinned(from.region()))
-                // A failover that waits for an operator takes no room.
-                .filter(from -> automatic() || from.drained())
-                .filter(from ->
-                        leaving.stream().noneMatch(users -> users.source().equals(from)))
-                .map(from -> new Users(
-                        from,
-                        from.shareIn(base),
-                        new Destinations(situation, from.region(), Refused.NOTHING).ranked(Target::usable)))
+        List<Target> sources = leaving.stream().map(Users::source).toList();
+        List<Users> waiting = Departures.of(Why.FAILOVER, situation, Refused.NOTHING).stream()
+                .map(due -> expectedMove(due.users()))
+                .filter(users -> !sources.contains(users.source()))
+                // A failover that waits for an operator takes no room from a drain.
+                .filter(users ->
+                        why != Why.OPERATOR || automatic() || users.source().drained())
+                .map(users -> users.remainingIn(base))
                 .toList();
         Allocation later = new Allocation(situation, limits.andRulesOnShares(), base);
         later.move(waiting);
         return limits.reservingFor(base, later.plan());
     }
 
-    /** The limits for partial moves. They get no room that a failover waits for. */
-    private CapacityLimits forRelief(Plan base, List<Users> leaving, Refused refused) {
-        CapacityLimits room = PartialMoves.withStepsInHoldDown(situation, limits)
-                .reserving(goals.stuck(base).limits(), base);
-        List<Users> moving = leaving.stream().filter(Users::mayMove).toList();
-        // A rule may keep users of an ending CDN from their final shares.
-        return refused.equals(Refused.NOTHING) ? goals.cappedAtFinalShares(room, moving) : room;
+    /** Users who get no page will take any target that works, even if they still wait for reports. */
+    private Users expectedMove(Users users) {
+        return users.source().servesNothing()
+                ? users.toward(new Destinations(situation, users.region(), Refused.NOTHING).ranked(Target::usable))
+                : users;
     }
 
     /**

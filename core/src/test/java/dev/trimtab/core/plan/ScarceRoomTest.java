@@ -93,7 +93,7 @@ class ScarceRoomTest {
 
         assertThat(two.share(AF, A)).isPositive();
         assertThat(two.share(EU, A)).isEqualTo(Shares.WHOLE);
-        assertThat(two.reasons).contains("failovers come first: present load of origin");
+        assertThat(two.reasons).contains("failovers come first: load of origin");
 
         two.after(Duration.ofMinutes(20));
         assertThat(two.share(EU, A)).isLessThan(Shares.WHOLE);
