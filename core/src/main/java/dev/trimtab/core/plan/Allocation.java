@@ -3,6 +3,7 @@ package dev.trimtab.core.plan;
 import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.name.Shares;
+import dev.trimtab.core.plan.CapacityLimits.Limit;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -38,7 +39,7 @@ final class Allocation {
     private final CapacityLimits.Use use;
     private final SortedMap<RegionId, SortedMap<CdnId, Integer>> shares = new TreeMap<>();
     /** The limits that have stopped the users of the last move. */
-    private final List<CapacityLimits.Limit> full = new ArrayList<>();
+    private final List<Limit> full = new ArrayList<>();
 
     Allocation(Situation situation, CapacityLimits limits, Plan start) {
         this(situation, limits, situation.use(), CapacityLimits.basisPoints(start));
@@ -61,17 +62,17 @@ final class Allocation {
     }
 
     /** The limit that stopped the last users; empty when all of them found room. */
-    Optional<CapacityLimits.Limit> full() {
+    Optional<Limit> full() {
         return full.isEmpty() ? Optional.empty() : Optional.of(full.getLast());
     }
 
     /** Whether the limit of an origin stopped any users of the last move. */
     boolean fillsOrigin() {
-        return full.stream().anyMatch(CapacityLimits.Limit::origin);
+        return full.stream().anyMatch(Limit::origin);
     }
 
     /** The limits that stopped users of the last move. */
-    List<CapacityLimits.Limit> reached() {
+    List<Limit> reached() {
         return full.stream().distinct().toList();
     }
 
@@ -85,13 +86,13 @@ final class Allocation {
         return stopping(region).anyMatch(limits::drifts);
     }
 
-    private Stream<CapacityLimits.Limit> stopping(RegionId region) {
+    private Stream<Limit> stopping(RegionId region) {
         return full.stream().filter(limit -> limit.regions().contains(region));
     }
 
     /** The limits that stopped users of a region, for reasons. */
     String fullIn(RegionId region) {
-        return stopping(region).map(CapacityLimits.Limit::toString).distinct().collect(Collectors.joining(", "));
+        return stopping(region).map(Limit::toString).distinct().collect(Collectors.joining(", "));
     }
 
     SortedMap<CdnId, Integer> in(RegionId region) {
@@ -129,8 +130,7 @@ final class Allocation {
      * Only the rest get a failing edge or a sorry page. Returns those who stay.
      */
     List<Users> failOver(List<Users> all, Function<Target, Ranking> others) {
-        return byPriority(
-                all, users -> priority(users, all), this::toWorkingTargets, others, UnaryOperator.identity());
+        return byPriority(all, users -> priority(users, all), this::toWorkingTargets, others, UnaryOperator.identity());
     }
 
     /**
@@ -221,19 +221,63 @@ final class Allocation {
 
     /** @param movable those of a target's users who may make room */
     private List<Users> moveWithRoom(List<Users> all, Function<Target, Ranking> others, UnaryOperator<Users> movable) {
+        List<Users> left = makingRoom(all, others, movable);
+        if (left.isEmpty() || situation.oneAnswer() || full.stream().allMatch(Limit::origin)) {
+            return left;
+        }
+        // Users of a full edge cannot make room if their cache misses do not fit. So those on a full origin go first.
+        Allocation other = with(use);
+        other.makingRoom(toEdges(onFullOrigins(others).map(movable).toList()), others, movable);
+        if (other.shares.equals(shares)) {
+            return left;
+        }
+        other.makingRoom(toEdges(left), others, movable);
+        List<Users> rest = other.move(other.stillThere(left));
+        if (!rest.isEmpty() && Users.sum(rest) > Users.sum(left) - Goals.MORE_BP) {
+            return left;
+        }
+        takeOver(other);
+        return rest;
+    }
+
+    private Stream<Users> onFullOrigins(Function<Target, Ranking> others) {
+        return full.stream()
+                .filter(Limit::origin)
+                .flatMap(this::targetsOf)
+                .distinct()
+                .map(origin -> usersOf(origin, others.apply(origin)));
+    }
+
+    private Stream<Target> targetsOf(Limit limit) {
+        return limit.regions().stream().map(region -> situation.target(region, limit.cdn()));
+    }
+
+    private static List<Users> toEdges(List<Users> all) {
+        return all.stream().map(users -> users.onlyTo(Target::edge)).toList();
+    }
+
+    private void takeOver(Allocation other) {
+        shares.putAll(other.shares);
+        full.clear();
+        full.addAll(other.full);
+    }
+
+    /** Moves users, and makes room under each limit that stops them. */
+    private List<Users> makingRoom(List<Users> all, Function<Target, Ranking> others, UnaryOperator<Users> movable) {
         List<Users> left = move(all);
         if (!situation.oneAnswer()) {
-            for (CapacityLimits.Limit limit : List.copyOf(full)) {
+            for (Limit limit : List.copyOf(full)) {
                 // The full CDN may fail in another region. Its waiting users there make room first.
                 List<Users> leaving = left.stream()
                         .filter(users -> limit.appliesTo(users.source()))
                         .toList();
                 left = leaving.isEmpty() ? left : makeRoom(left, limit, leaving.stream());
-                Stream<Target> own = limit.regions().stream().map(region -> situation.target(region, limit.cdn()));
                 left = makeRoom(
                         left,
                         limit,
-                        own.map(from -> usersOf(from, others.apply(from))).map(movable));
+                        targetsOf(limit)
+                                .map(from -> usersOf(from, others.apply(from)))
+                                .map(movable));
                 if (limit.origin() && !left.isEmpty()) {
                     left = makeRoom(left, limit, toBetterCaches(limit, others).map(movable));
                 }
@@ -253,7 +297,7 @@ final class Allocation {
                     : all.stream().map(this::sparingOrigin).toList();
         }
         List<Users> best = all;
-        for (CapacityLimits.Limit origin : limits.ofOrigins()) {
+        for (Limit origin : limits.ofOrigins()) {
             List<Users> sorted =
                     all.stream().map(users -> byMisses(users, origin)).toList();
             int staying = sorted.equals(best) ? 0 : unservedBp(best);
@@ -277,7 +321,7 @@ final class Allocation {
                 : users;
     }
 
-    private static Users byMisses(Users users, CapacityLimits.Limit origin) {
+    private static Users byMisses(Users users, Limit origin) {
         ToDoubleFunction<Target> misses = to -> to.edge() && works(to) ? origin.cost(to) : Double.MAX_VALUE;
         return users.toward(new Ranking(users.to().groups().stream()
                 .sorted(Comparator.comparingDouble(
@@ -328,7 +372,7 @@ final class Allocation {
     }
 
     /** Users of edges who would cause fewer misses at another one. That must be warm, and fail nowhere: an outage may spread. */
-    private Stream<Users> toBetterCaches(CapacityLimits.Limit origin, Function<Target, Ranking> others) {
+    private Stream<Users> toBetterCaches(Limit origin, Function<Target, Ranking> others) {
         return origin.regions().stream()
                 .flatMap(situation::targets)
                 .filter(from -> from.spec().cache().isPresent() && !from.leaving())
@@ -338,7 +382,7 @@ final class Allocation {
                                 && to.inAllRegions().noneMatch(Target::leaving)));
     }
 
-    private List<Users> makeRoom(List<Users> waiting, CapacityLimits.Limit limit, Stream<Users> others) {
+    private List<Users> makeRoom(List<Users> waiting, Limit limit, Stream<Users> others) {
         List<Users> elsewhere = waiting.stream()
                 .filter(users -> !limit.appliesTo(users.source()))
                 .toList();
@@ -388,9 +432,7 @@ final class Allocation {
             }
         }
         if (room != this) {
-            shares.putAll(room.shares);
-            full.clear();
-            full.addAll(room.full);
+            takeOver(room);
         }
         return best;
     }
@@ -412,7 +454,7 @@ final class Allocation {
     }
 
     /** The load of users when they are on the target of this limit. */
-    private static double load(CapacityLimits.Limit limit, List<Users> all) {
+    private static double load(Limit limit, List<Users> all) {
         return all.stream()
                 .filter(Users::mayMove)
                 .mapToDouble(users -> users.bp() * limit.cost(users.region(), limit.cdn()))
@@ -529,14 +571,14 @@ final class Allocation {
             if (fit.by().isEmpty()) {
                 return;
             }
-            CapacityLimits.Limit limit = fit.by().get();
+            Limit limit = fit.by().get();
             full.add(limit);
             open.forEach(flow -> flow.to.removeIf(to -> loads(limit, flow.users, to)));
         }
     }
 
     /** Whether users load a limit more on this target than where they come from. */
-    private boolean loads(CapacityLimits.Limit limit, Users users, Target on) {
+    private boolean loads(Limit limit, Users users, Target on) {
         return use.ignoresMisses()
                 ? limit.appliesTo(on)
                 : limit.cost(on) > users.from().map(limit::cost).orElse(0.0) + 1e-9;

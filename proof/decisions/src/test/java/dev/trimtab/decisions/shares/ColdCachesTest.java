@@ -2,6 +2,7 @@ package dev.trimtab.decisions.shares;
 
 import static dev.trimtab.decisions.shares.Runs.alarms;
 import static dev.trimtab.decisions.shares.Runs.lastShares;
+import static dev.trimtab.decisions.shares.Runs.lastSharesIn;
 import static dev.trimtab.decisions.shares.Runs.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -378,5 +379,20 @@ class ColdCachesTest {
                 30m fail a 22% *
                 end 45m
                 """)).doesNotContain("changes-per-hour");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"2m drain d b de until 16m", "2m fail b 100% de;4m fail b 0% de"})
+    void a_region_makes_room_on_a_cold_cache_although_the_origin_is_full(String events) {
+        assertThat(lastSharesIn("default", """
+                region de 50%%
+                edge a weight=50 capacity=75%% warm=95%% cold=50%%
+                edge b weight=50 warm=95%% cold=50%%
+                origin o capacity=15%%
+                %s
+                15m fail b 100%% default
+                end 25m
+                """.formatted(events.replace(';', '\n'))))
+                .doesNotContainKey("b");
     }
 }

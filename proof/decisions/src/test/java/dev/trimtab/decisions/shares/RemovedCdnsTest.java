@@ -187,7 +187,7 @@ class RemovedCdnsTest {
                 edge a weight=10 warm=95% cold=60%
                 edge b weight=default:90,de:10 capacity=60% warm=90% cold=60%
                 edge c weight=30 warm=90% cold=60%
-                origin o capacity=20%
+                origin o capacity=16%
                 1m fail b 100% de
                 3m18s fail b 0% de
                 3m44s fail c 100% de
