@@ -17,7 +17,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * provider. It must not apply when the same shares are offered again later: the operator has not seen what happened in between.
  */
 final class Approvals {
-    /** A held name keeps its approval this long while it wants other shares, so that a few errors of the destination do not end it. */
+    /** An approval lasts this long while its plan is not wanted, so that a few lucky or unlucky probes do not end it. */
     private static final Duration INTERRUPTION_MAX = Duration.ofMinutes(2);
 
     private final Map<SteeredName, Approval> byName = new ConcurrentHashMap<>();
@@ -83,7 +83,9 @@ final class Approvals {
             return Optional.of(new Approval(digest, Optional.empty()));
         }
         Instant since = approval.interruptedAt().orElse(step.now());
-        return held && !tooLong(since, step.now())
+        boolean unused =
+                held || (decision.keeps() && approval.waitingGeneration().isEmpty());
+        return unused && !tooLong(since, step.now())
                 ? Optional.of(new Approval(digest, Optional.of(since)))
                 : Optional.empty();
     }

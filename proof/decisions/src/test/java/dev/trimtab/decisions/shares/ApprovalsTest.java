@@ -272,4 +272,18 @@ class ApprovalsTest {
                 end 11m
                 """)).containsOnlyKeys("s");
     }
+
+    @Test
+    void an_approval_outlasts_a_few_lucky_probes() {
+        assertThat(lastShares("""
+                settings default automation=recommend
+                edge a weight=70
+                edge b weight=30
+                0s approve
+                10m fail a 30% *
+                15m approve
+                21m40s approve
+                end 23m
+                """)).containsEntry("a", 4_000);
+    }
 }
