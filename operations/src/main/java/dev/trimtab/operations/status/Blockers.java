@@ -12,7 +12,6 @@ import dev.trimtab.core.plan.Move;
 import dev.trimtab.core.plan.Plan;
 import dev.trimtab.core.plan.Planner;
 import dev.trimtab.core.plan.Situation;
-import dev.trimtab.core.plan.TargetComparison;
 import dev.trimtab.core.plan.TargetState;
 import dev.trimtab.core.records.Publication;
 import dev.trimtab.core.safety.Decider;
@@ -330,12 +329,14 @@ final class Blockers {
         return round.spec().cdn(cdn).kind() == CdnKind.EDGE;
     }
 
-    /** Whether users came here from that CDN shortly before the fault. A CDN is also out if it failed without users. */
+    /** Whether users came here from that CDN shortly before the fault, and had not left this target earlier. A CDN is also out if it failed without users. */
     private boolean leftJustBefore(CdnId cdn, Instant failed) {
         return name.targetStates().of(region, cdn).state() instanceof TargetState.Out out
                 && configuredBp(cdn) > 0
                 && name.publication().orElseThrow().plan().in(region).of(target) > configuredBp(target)
                 && out.since().isBefore(failed)
+                && !(name.targetStates().of(region, target).state() instanceof TargetState.Out own
+                        && own.since().isBefore(out.since()))
                 && failed.isBefore(out.since().plus(LOAD_FOLLOWS));
     }
 

@@ -469,4 +469,16 @@ class AlarmsTest {
                 .extracting(alarm -> alarm.type() + " in minute " + alarm.t() / 60)
                 .containsExactly("failover.blocked in minute 1", "failover.blocked in minute 20");
     }
+
+    @Test
+    void an_older_fault_is_not_blamed_on_the_users_who_came_back() {
+        assertThat(alarms("""
+                settings default probes=3
+                edge a weight=50
+                edge b weight=50
+                1m fail a 100% * only=page2
+                10m fail b 100% *
+                end 12m
+                """)).contains("no other CDN works").doesNotContain("after taking the users");
+    }
 }
