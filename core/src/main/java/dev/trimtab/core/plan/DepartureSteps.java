@@ -223,9 +223,9 @@ record DepartureSteps(
         Plan plan = forced.plan();
         return limits.exceeded(plan).stream()
                 .filter(limit -> !limit.origin() && users.to().cdns().contains(limit.cdn()))
-                .filter(limit -> from.failingPages() < limits.excess(limit, plan))
+                .filter(limit -> !from.failsMorePagesThan(limits.excess(limit, plan)))
                 .findFirst()
-                .map(limit -> "fewer requests fail at " + from + " than would be above the " + limit);
+                .map(limit -> "no more requests are proven to fail at " + from + " than would be above the " + limit);
     }
 
     /** Moves that a changing limit shortens go in whole parts. In regions with room for all who leave, all of them go. */

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.function.IntFunction;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -17,6 +18,9 @@ import java.util.stream.Stream;
  * end of a window or an approval.
  */
 record Overloads(Situation situation, CapacityLimits limits) {
+    /** The demand does not fall by this part within minutes. */
+    private static final double LASTING_EXCESS = 0.5;
+
     /** Targets above their limits give up as many users as they must, as far as others have room for them. */
     Plan relieve(Refused refused, Plan plan, Recovered recovered) {
         // Freeing a reserve is not urgent. Right after another change, it would only correct that one.
@@ -49,35 +53,54 @@ record Overloads(Situation situation, CapacityLimits limits) {
     private Plan smallestRelief(Refused refused, Plan plan, Recovered recovered) {
         List<CapacityLimits.Limit> exceeded = limits.exceeded(plan);
         Refused full = refused.withFull(exceeded);
-        Plan best = plan;
-        int bestPercent = 0;
-        // Where one region has no room, the others give up more. The least percentage that does it: by tens, then
-        // exactly.
-        for (int percent = situation.oneAnswer() ? 100 : 0;
-                percent <= 100 && limits.excess(exceeded, best) > 0;
-                percent += 10) {
-            Plan next = shedding(full, plan, recovered, percent);
-            if (limits.excess(exceeded, next) < limits.excess(exceeded, best)) {
-                best = next;
-                bestPercent = percent;
+        int ofEdges = leastPercent(
+                exceeded.stream().filter(limit -> !limit.origin()).toList(),
+                percent -> shedding(full, plan, recovered, new Extra(percent, 0)));
+        int ofOrigins = leastPercent(
+                exceeded.stream().filter(CapacityLimits.Limit::origin).toList(),
+                percent -> shedding(full, plan, recovered, new Extra(ofEdges, percent)));
+        Plan best = exceeded.isEmpty() ? plan : shedding(full, plan, recovered, new Extra(ofEdges, ofOrigins));
+        return limits.excess(exceeded, best) < limits.excess(exceeded, plan) ? best : plan;
+    }
+
+    /** The percentages of their users that full targets give up beyond their excess, because one region may have no room for its part. */
+    record Extra(int ofEdges, int ofOrigins) {
+        static final Extra NONE = new Extra(0, 0);
+
+        double partFor(CapacityLimits.Limit limit) {
+            return (limit.origin() ? ofOrigins : ofEdges) / 100.0;
+        }
+    }
+
+    /** The least percentage that relieves these limits as far as possible: by tens, then exactly. */
+    private int leastPercent(List<CapacityLimits.Limit> exceeded, IntFunction<Plan> shedding) {
+        if (situation.oneAnswer() || exceeded.isEmpty()) {
+            return 0;
+        }
+        int best = 0;
+        double least = Double.MAX_VALUE;
+        for (int percent = 0; percent <= 100 && least > 0; percent += 10) {
+            double excess = limits.excess(exceeded, shedding.apply(percent));
+            if (excess < least) {
+                least = excess;
+                best = percent;
             }
         }
-        for (int percent = bestPercent - 9; percent > 0 && percent < bestPercent && !situation.oneAnswer(); percent++) {
-            Plan next = shedding(full, plan, recovered, percent);
-            if (limits.excess(exceeded, next) <= limits.excess(exceeded, best)) {
-                return next;
+        for (int percent = Math.max(1, best - 9); percent < best; percent++) {
+            if (limits.excess(exceeded, shedding.apply(percent)) <= least) {
+                return percent;
             }
         }
         return best;
     }
 
     /** The plan after the {@link #overflow} has left. Freeing a reserve is not worth another one's reserve. */
-    private Plan shedding(Refused full, Plan plan, Recovered recovered, int percent) {
+    private Plan shedding(Refused full, Plan plan, Recovered recovered, Extra extra) {
         Allocation allocation = new Allocation(situation, limits.and(full.shortening()), plan)
                 .with(limits.allow(plan) ? CapacityLimits.Use.WITH_RESERVE : situation.use());
         allocation
-                .move(overflow(full, plan, recovered, percent))
-                .forEach(left -> allocation.reduceOverload(toPreferred(left)));
+                .move(overflow(full, plan, recovered, extra))
+                .forEach(left -> allocation.reduceOverload(toLasting(left)));
         if (allocation.fillsOrigin() && !limits.allow(plan)) {
             makeRoomAtOrigin(allocation, full, recovered);
         }
@@ -87,7 +110,7 @@ record Overloads(Situation situation, CapacityLimits limits) {
     /** The origin's own users make room for the cache misses of an edge's remaining excess. Both go only to edges without errors. */
     private void makeRoomAtOrigin(Allocation allocation, Refused full, Recovered recovered) {
         Predicate<Target> works = to -> to.edge() && !to.anySignOfErrors();
-        List<Users> waiting = overflow(full, allocation.plan(), recovered, 0).stream()
+        List<Users> waiting = overflow(full, allocation.plan(), recovered, Extra.NONE).stream()
                 .filter(users -> users.source().edge())
                 .map(users -> users.onlyTo(works))
                 .toList();
@@ -98,16 +121,20 @@ record Overloads(Situation situation, CapacityLimits limits) {
                         : Overflow.insteadOf(from, full, recovered).only(works));
     }
 
-    /** From any other target, the weights would bring the users back whenever the demand falls. */
-    private Users toPreferred(Users users) {
-        return users.onlyTo(to -> Target.PREFERRED.compare(to, users.source()) >= 0);
+    /** Users who may soon fit again go only to a preferred target. From any other, the weights would bring them back whenever the demand falls. */
+    private Users toLasting(Users users) {
+        Target from = users.source();
+        boolean maySoonFit = limits.of(from).stream()
+                .allMatch(limit -> limit.allows(situation.published())
+                        || (limits.drifts(limit) && limits.excess(limit, situation.published()) < LASTING_EXCESS));
+        return maySoonFit ? users.onlyTo(to -> Target.PREFERRED.compare(to, from) >= 0) : users;
     }
 
-    /** In every region, full targets give up their excess and this percentage of their users. */
-    List<Users> overflow(Refused full, Plan plan, Recovered recovered, int percent) {
+    /** In every region, full targets give up their excess and an extra part of their users. */
+    List<Users> overflow(Refused full, Plan plan, Recovered recovered, Extra extra) {
         TreeMap<TargetStates.Key, Users> leaving = new TreeMap<>();
         for (CapacityLimits.Limit limit : limits.exceeded(plan)) {
-            double part = Math.min(1, limits.excess(limit, plan) + percent / 100.0);
+            double part = situation.oneAnswer() ? 1 : Math.min(1, limits.excess(limit, plan) + extra.partFor(limit));
             for (RegionId region : limit.regions()) {
                 Target from = situation.target(region, limit.cdn());
                 Predicate<Target> worse = other -> (limit.allows(plan) && onlyForOverload(other))
@@ -199,10 +226,11 @@ record Overloads(Situation situation, CapacityLimits limits) {
         }
         Plan plan = situation.published();
         Allocation allocation = new Allocation(situation, limits.and(refused.shortening()), plan);
-        List<Target> withoutRoom = allocation.move(overflow(refused.withFull(exceeded), plan, recovered, 0)).stream()
-                .filter(Users::mayMove)
-                .map(Users::source)
-                .toList();
+        List<Target> withoutRoom =
+                allocation.move(overflow(refused.withFull(exceeded), plan, recovered, Extra.NONE)).stream()
+                        .filter(Users::mayMove)
+                        .map(Users::source)
+                        .toList();
         for (Full full : overloaded) {
             Target from = full.target;
             Optional<String> room = Guard.when(
@@ -224,8 +252,8 @@ record Overloads(Situation situation, CapacityLimits limits) {
                 .filter(other -> other.appliesTo(to))
                 .findFirst()
                 .map(other -> to + " is full, too (" + other + ")");
-        Guard guard = Overflow.guard(from, refused, recovered)
-                .and(worthMovingAll(from, limits.excess(limit, situation.published())))
+        Guard guard = worthMovingAll(from, limits.excess(limit, situation.published()))
+                .and(Overflow.guard(from, refused, recovered))
                 .and(fullToo);
         // The reasons of the region name failing targets, drains, vetoes and gates already.
         Guard excluded = new Destinations(situation, from.region(), refused)::excluded;

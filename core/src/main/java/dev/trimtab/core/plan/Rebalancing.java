@@ -132,7 +132,8 @@ record Rebalancing(Situation situation, CapacityLimits limits, Goals goals, BiCo
         if (situation.oneAnswer() || limits.allow(best) || same.moved(best) >= CHANGE_MIN_BP) {
             return Optional.empty();
         }
-        List<Users> waiting = overloads().overflow(refused.withFull(limits.exceeded(same)), same, Recovered.ALLOWED, 0);
+        List<Users> waiting = overloads()
+                .overflow(refused.withFull(limits.exceeded(same)), same, Recovered.ALLOWED, Overloads.Extra.NONE);
         return new CacheWarming(situation, limits.and(refused.shortening()), same, waiting)
                 .propose(Why.REBALANCE, notes);
     }

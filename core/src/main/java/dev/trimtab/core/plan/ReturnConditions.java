@@ -243,12 +243,15 @@ final class ReturnConditions {
 
     /** What returns wait for otherwise. */
     Optional<String> closed() {
-        return waitForWindow()
-                .or(() -> situation
-                        .interventions()
-                        .freezeOf(situation.name().name(), Intervention.Freeze.Scope.RETURNS)
-                        .map(freeze -> "for the end of freeze " + freeze.id() + ","
-                                + until(freeze.claim().until())));
+        return waitForWindow().or(this::waitForFreeze);
+    }
+
+    Optional<String> waitForFreeze() {
+        return situation
+                .interventions()
+                .freezeOf(situation.name().name(), Intervention.Freeze.Scope.RETURNS)
+                .map(freeze -> "for the end of freeze " + freeze.id() + ","
+                        + until(freeze.claim().until()));
     }
 
     /**

@@ -36,6 +36,7 @@ record Target(Situation situation, RegionId region, CdnId cdn) {
     /** Probability of treating a healthy target as not healthy. */
     static final double CLEAN_ALPHA = 0.05;
 
+    private static final double CERTAIN_ALPHA = 0.01;
     private static final Duration LONG_OUTAGE = Duration.ofMinutes(5);
     private static final Duration STEADY_AFTER = Duration.ofMinutes(1);
 
@@ -256,6 +257,13 @@ record Target(Situation situation, RegionId region, CdnId cdn) {
     double failingPages() {
         double pages = applicationProbesRatio();
         return pages == 0 ? 1 : Math.min(1, verdict().evidence().present().ratio() / pages);
+    }
+
+    /** Whether more than this part of its pages certainly fail. A move that is hard to undo must not follow from one unlucky round. */
+    boolean failsMorePagesThan(double part) {
+        Evidence evidence = verdict().evidence();
+        return Stream.of(evidence.present(), evidence.window())
+                .anyMatch(probes -> probes.exceeds(part * applicationProbesRatio(), CERTAIN_ALPHA));
     }
 
     /** The part of an edge's probes that fetch pages. */

@@ -113,11 +113,12 @@ public final class TargetComparison {
                 || to.proof().after(from.target().cdn()).lasting() == from.reporting();
     }
 
-    /** Whether requests fail only now and then. If all of the last probes failed, that may be an unlucky run of an older fault. */
+    /** Whether requests fail only now and then. If the last probes, or one probe, kept failing, that may be an unlucky run of an older fault. */
     static boolean failsAtRandom(Verdict from, Verdict to) {
+        Evidence left = from.evidence();
         return from.attribution() != Attribution.TARGET_DNS
-                && !to.proof().coversLastingFault(from.target().cdn())
-                && (!from.evidence().last().allFailed() || failedEarlier(from.evidence(), GAIN_MIN));
+                && (!to.proof().coversLastingFault(from.target().cdn()) || failedEarlier(left, LARGE))
+                && (!left.last().allFailed() || failedEarlier(left, GAIN_MIN));
     }
 
     /**

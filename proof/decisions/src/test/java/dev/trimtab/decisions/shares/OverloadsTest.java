@@ -522,4 +522,67 @@ class OverloadsTest {
                 """.formatted(events.replace(';', '\n'))))
                 .containsOnlyKeys(used.split(","));
     }
+
+    @Test
+    void a_full_origin_does_not_make_an_overloaded_edge_give_up_more_than_its_excess() {
+        assertThat(allShares("""
+                edge a weight=50 capacity=70% warm=85% cold=20%
+                edge b weight=50 capacity=70% warm=90% cold=50%
+                edge c warm=85% cold=50%
+                origin o capacity=20%
+                2m demand 150%
+                16m fail b 100% *
+                end 30m
+                """))
+                .extracting(shares -> shares.get("a"))
+                .allMatch(bp -> bp > 4_000)
+                .last()
+                .matches(bp -> bp < 4_700);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "2m fail a 100% *;4m fail a 0% *",
+                "1m demand 101%;2m fail a 100% *;4m fail a 0% *",
+                "2m pin p * b=100% until 7m"
+            })
+    void a_single_answer_returns_to_the_larger_of_two_small_cdns_whatever_the_weights_are(String events) {
+        assertThat(allShares("""
+                edge a weight=30 capacity=90%%
+                edge b weight=70 capacity=30%%
+                provider dns1 rfc2136
+                %s
+                end 40m
+                """.formatted(events.replace(';', '\n'))))
+                .containsExactly(Map.of("a", 10_000), Map.of("b", 10_000), Map.of("a", 10_000));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 10, a", "1, 30, a", "2, 30, a", "1, 80, b"})
+    void an_unlucky_round_sends_no_single_answer_to_a_worse_overload(int seed, int capacity, String used) {
+        assertThat(lastShares("""
+                edge a weight=70
+                edge b weight=30 capacity=%d%%
+                provider dns1 rfc2136
+                2m fail a 50%% *
+                seed %d
+                end 25m
+                """.formatted(capacity, seed))).containsOnlyKeys(used);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"40, '', a", "80, '', b", "40, 3m freeze f returns until 1h, b"})
+    void only_a_large_overload_does_not_wait_for_the_window(int capacity, String freeze, String used) {
+        assertThat(lastShares("""
+                settings default failback=window windowFrom=60 windowTo=120
+                edge a weight=70
+                edge b weight=30 capacity=%d%%
+                provider dns1 rfc2136
+                2m fail a 100%% *
+                %s
+                4m fail a 0%% *
+                end 15m
+                """.formatted(capacity, freeze))).containsOnlyKeys(used);
+    }
 }
