@@ -56,7 +56,7 @@ final class ChangeRules {
      */
     static final SafetyRule CHANGES_PER_HOUR = new SafetyRule(
             "changes-per-hour",
-            "a change when `limits.changesPerHour` changes were made within the last hour. Returns, rebalancing"
+            "a change after `limits.changesPerHour` changes within an hour; a failover's parts count once. Returns, rebalancing"
                     + " and moves for latency must leave `limits.reservedForFailovers` of them for failovers; moves off an"
                     + " overloaded CDN must leave half. Running drains and moves off"
                     + " UNHEALTHY targets or sorry pages always pass",
