@@ -52,11 +52,7 @@ record ReturnSteps(Situation situation, CapacityLimits limits, Goals goals, BiCo
             }
         }
         int most = base.moved(next);
-        CapacityLimits.Fit fit = limits.and(refused.shortening())
-                .fit(
-                        base,
-                        next,
-                        most <= CapacityLimits.TRICKLE_BP ? CapacityLimits.Use.HEADROOM : CapacityLimits.Use.NORMAL);
+        CapacityLimits.Fit fit = limits.and(refused.shortening()).fit(base, next, use(base, next, growing, others));
         // A capacity does not make a step small.
         int leastBp = Math.min(Goals.MORE_BP, allowed);
         boolean small = fit.part() < 1 && (situation.oneAnswer() || most * fit.part() < leastBp || growsSoon(fit));
@@ -79,6 +75,30 @@ record ReturnSteps(Situation situation, CapacityLimits limits, Goals goals, BiCo
                 to -> to + " returns in steps, this step to " + Shares.percent(to.shareIn(plan)) + " of "
                         + Shares.percent(goals.fullBp(to)) + asks);
         return Proposal.of(situation, Why.RETURN, base, plan, begins);
+    }
+
+    /**
+     * The first percent may use the headroom of an origin. Other steps may use a reserve only on the way to shares that fit, or
+     * to empty an origin: a rebalancing would undo them, again and again.
+     */
+    private CapacityLimits.Use use(Plan base, Plan step, List<Target> growing, ToIntFunction<Target> others) {
+        if (base.moved(step) <= CapacityLimits.TRICKLE_BP) {
+            return CapacityLimits.Use.HEADROOM;
+        }
+        boolean undone = goals.part(base, step, CapacityLimits.Use.LASTING) < 1
+                && growing.stream().noneMatch(to -> situation.originStandsIn(to.region()))
+                && limits.overloads(base, end(base, growing, others));
+        return undone ? CapacityLimits.Use.WITH_RESERVE : CapacityLimits.Use.NORMAL;
+    }
+
+    /** The shares after the last step of these returns. */
+    private Plan end(Plan base, List<Target> growing, ToIntFunction<Target> others) {
+        return goals.shares()
+                .from(
+                        base,
+                        Shares.WHOLE,
+                        to -> growing.contains(to) ? goals.fullBp(to) : others.applyAsInt(to),
+                        Target::usable);
     }
 
     /** An operator approves exact shares. So a step that a changing limit shortens is rounded down to whole units. */
@@ -105,12 +125,7 @@ record ReturnSteps(Situation situation, CapacityLimits limits, Goals goals, BiCo
         if (situation.oneAnswer() || goals.part(base, each, CapacityLimits.Use.LASTING) == 1) {
             return each;
         }
-        Plan end = goals.shares()
-                .from(
-                        base,
-                        Shares.WHOLE,
-                        to -> growing.contains(to) ? goals.fullBp(to) : others.applyAsInt(to),
-                        Target::usable);
+        Plan end = end(base, growing, others);
         // Only the goal itself is known to fit.
         if (!end.sameSharesAs(goals.shares().plan())) {
             return each;

@@ -355,4 +355,24 @@ class ReturnsTest {
                 .extracting(shares -> shares.get("b"))
                 .endsWith(100, 1_100, 1_500, 3_000, 6_000, 7_500);
     }
+
+    @Test
+    void a_return_does_not_take_a_reserve_that_a_rebalancing_would_free_again() {
+        assertThat(run("""
+                region default 60%
+                region de 40%
+                edge a weight=50 capacity=70% warm=85% cold=50%
+                edge b weight=50 capacity=70% warm=95% cold=50%
+                origin o capacity=30%
+                2m fail a 100% default
+                16m fail b 100% *
+                19m fail b 0% *
+                21m demand 130%
+                end 1h
+                """).shares())
+                .filteredOn(answer -> answer.region().equals("de") && answer.t() > 20 * 60)
+                .extracting(answer -> answer.bp().getOrDefault("b", 0))
+                .isNotEmpty()
+                .isSorted();
+    }
 }
