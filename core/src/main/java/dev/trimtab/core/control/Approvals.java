@@ -25,16 +25,19 @@ final class Approvals {
     /**
      * @param interruptedAt since when the decision is about other shares
      * @param waitingGeneration the plan's generation while it waits for providers; a drain or pin may wait on top of it
+     * @param accepted whether the plan was accepted, even if it was withdrawn later
      */
-    private record Approval(String digest, Optional<Instant> interruptedAt, Optional<Generation> waitingGeneration) {
-        Approval(String digest, Optional<Instant> interruptedAt) {
-            this(digest, interruptedAt, Optional.empty());
+    private record Approval(
+            String digest, Optional<Instant> interruptedAt, Optional<Generation> waitingGeneration, boolean accepted) {
+        /** Without a plan that waits for providers. */
+        Approval interrupted(Optional<Instant> since) {
+            return new Approval(digest, since, Optional.empty(), accepted);
         }
     }
 
     /** Safe for use by any thread. */
     void put(SteeredName name, String digest) {
-        byName.put(name, new Approval(digest, Optional.empty()));
+        byName.put(name, new Approval(digest, Optional.empty(), Optional.empty(), false));
     }
 
     /** The digest of the approved plan. */
@@ -52,7 +55,7 @@ final class Approvals {
 
     /** The waiting plans of a name were withdrawn. Its approval now lasts only if the same shares are decided again. */
     void withdrawn(SteeredName name) {
-        byName.computeIfPresent(name, (same, approval) -> new Approval(approval.digest(), approval.interruptedAt()));
+        byName.computeIfPresent(name, (same, approval) -> approval.interrupted(approval.interruptedAt()));
     }
 
     /** Notes the result of a step, and returns whether it ends the approval that the step has used. */
@@ -74,19 +77,18 @@ final class Approvals {
                         ? Optional.of(result.state().memory().generation())
                         : approval.waitingGeneration().filter(plan -> unwritten(plan, step));
         if (waiting.isPresent()) {
-            return Optional.of(new Approval(digest, Optional.empty(), waiting));
+            return Optional.of(new Approval(digest, Optional.empty(), waiting, true));
         }
         Decision decision = result.decision();
         boolean held = decision.holds() || decision.disposition() == Decision.Disposition.STAND_BY;
         boolean wanted = decision.wanted().map(Plan::digest).equals(Optional.of(digest));
         if (held && wanted) {
-            return Optional.of(new Approval(digest, Optional.empty()));
+            return Optional.of(approval.interrupted(Optional.empty()));
         }
         Instant since = approval.interruptedAt().orElse(step.now());
-        boolean unused =
-                held || (decision.keeps() && approval.waitingGeneration().isEmpty());
-        return unused && !tooLong(since, step.now())
-                ? Optional.of(new Approval(digest, Optional.of(since)))
+        boolean mayResume = held || (decision.keeps() && !approval.accepted());
+        return mayResume && !tooLong(since, step.now())
+                ? Optional.of(approval.interrupted(Optional.of(since)))
                 : Optional.empty();
     }
 

@@ -286,4 +286,21 @@ class ApprovalsTest {
                 end 23m
                 """)).containsEntry("a", 4_000);
     }
+
+    @Test
+    void the_approval_of_a_withdrawn_plan_does_not_cover_the_next_outage() {
+        assertThat(lastShares("""
+                settings default automation=recommend
+                edge a weight=50
+                edge b weight=50
+                0s approve
+                2m api dns1 fails
+                3m fail a 100% *
+                4m approve
+                4m10s fail a 0% *
+                5m api dns1 works
+                5m30s fail a 100% *
+                end 8m
+                """)).containsOnlyKeys("a", "b");
+    }
 }
