@@ -76,7 +76,7 @@ final class ConfigSchema {
                     new Choice(List.of("auto", "manual", "window")),
                     "auto",
                     "how a return starts: automatically, after an operator has approved its first plan, or automatically"
-                            + " during `window`. Users who leave a CDN that fails partly start a return without either"),
+                            + " during `window`. Partial faults elsewhere need neither; overloads of a third skip the window"),
             optional(
                     "window",
                     Section.of(

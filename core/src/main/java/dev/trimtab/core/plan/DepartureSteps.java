@@ -225,7 +225,9 @@ record DepartureSteps(
                 .filter(limit -> !limit.origin() && users.to().cdns().contains(limit.cdn()))
                 .filter(limit -> !from.failsMorePagesThan(limits.excess(limit, plan)))
                 .findFirst()
-                .map(limit -> "no more requests are proven to fail at " + from + " than would be above the " + limit);
+                .map(limit -> Shares.percent((int) (limits.excess(limit, plan) * Shares.WHOLE))
+                        + " of the requests would be above the " + limit + ", and " + from
+                        + " is not proven to fail more (" + from.healthInNumbers() + ")");
     }
 
     /** Moves that a changing limit shortens go in whole parts. In regions with room for all who leave, all of them go. */

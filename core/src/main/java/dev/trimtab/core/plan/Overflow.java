@@ -86,9 +86,9 @@ record Overflow(Situation situation, RegionId region, Planner.Refused refused) {
                 || to.reducedForLatency()
                 || (recovered != Recovered.RESTED && returns.worksAgain())
                 || takesOverflowDespiteErrors(full, to, recovered);
-        // Like errors, a large overload does not wait for the window.
-        Optional<String> closed =
-                recovered != Recovered.RESTED && farAboveLimit(full) ? returns.waitForFreeze() : returns.closed();
+        // Like errors, a large overload does not wait for the window, unless the last return has failed.
+        boolean urgent = recovered != Recovered.RESTED && farAboveLimit(full) && !to.relapsed();
+        Optional<String> closed = urgent ? returns.waitForFreeze() : returns.closed();
         return closed.filter(any -> recovered != Recovered.ALLOWED || !returns.mayGainEarly())
                 .map(what -> to + " waits " + what)
                 .or(() -> Guard.when(!rested, returns::untilWorkedLately));

@@ -18,8 +18,8 @@ import java.util.stream.Stream;
  * end of a window or an approval.
  */
 record Overloads(Situation situation, CapacityLimits limits) {
-    /** The demand does not fall by this part within minutes. */
-    private static final double LASTING_EXCESS = 0.5;
+    /** With this part of its load above the limit, a target has twice as many users as it can serve. */
+    private static final double HUGE_EXCESS = 0.5;
 
     /** Targets above their limits give up as many users as they must, as far as others have room for them. */
     Plan relieve(Refused refused, Plan plan, Recovered recovered) {
@@ -53,22 +53,22 @@ record Overloads(Situation situation, CapacityLimits limits) {
     private Plan smallestRelief(Refused refused, Plan plan, Recovered recovered) {
         List<CapacityLimits.Limit> exceeded = limits.exceeded(plan);
         Refused full = refused.withFull(exceeded);
-        int ofEdges = leastPercent(
+        int edgePercent = leastPercent(
                 exceeded.stream().filter(limit -> !limit.origin()).toList(),
                 percent -> shedding(full, plan, recovered, new Extra(percent, 0)));
-        int ofOrigins = leastPercent(
+        int originPercent = leastPercent(
                 exceeded.stream().filter(CapacityLimits.Limit::origin).toList(),
-                percent -> shedding(full, plan, recovered, new Extra(ofEdges, percent)));
-        Plan best = exceeded.isEmpty() ? plan : shedding(full, plan, recovered, new Extra(ofEdges, ofOrigins));
+                percent -> shedding(full, plan, recovered, new Extra(edgePercent, percent)));
+        Plan best = exceeded.isEmpty() ? plan : shedding(full, plan, recovered, new Extra(edgePercent, originPercent));
         return limits.excess(exceeded, best) < limits.excess(exceeded, plan) ? best : plan;
     }
 
     /** The percentages of their users that full targets give up beyond their excess, because one region may have no room for its part. */
-    record Extra(int ofEdges, int ofOrigins) {
+    record Extra(int edgePercent, int originPercent) {
         static final Extra NONE = new Extra(0, 0);
 
         double partFor(CapacityLimits.Limit limit) {
-            return (limit.origin() ? ofOrigins : ofEdges) / 100.0;
+            return (limit.origin() ? originPercent : edgePercent) / 100.0;
         }
     }
 
@@ -100,7 +100,7 @@ record Overloads(Situation situation, CapacityLimits limits) {
                 .with(limits.allow(plan) ? CapacityLimits.Use.WITH_RESERVE : situation.use());
         allocation
                 .move(overflow(full, plan, recovered, extra))
-                .forEach(left -> allocation.reduceOverload(toLasting(left)));
+                .forEach(left -> allocation.reduceOverload(withoutBackAndForth(left)));
         if (allocation.fillsOrigin() && !limits.allow(plan)) {
             makeRoomAtOrigin(allocation, full, recovered);
         }
@@ -121,13 +121,12 @@ record Overloads(Situation situation, CapacityLimits limits) {
                         : Overflow.insteadOf(from, full, recovered).only(works));
     }
 
-    /** Users who may soon fit again go only to a preferred target. From any other, the weights would bring them back whenever the demand falls. */
-    private Users toLasting(Users users) {
+    /** Only a huge overload sends users to a less preferred target. Otherwise the weights would bring them back whenever the demand falls. */
+    private Users withoutBackAndForth(Users users) {
         Target from = users.source();
-        boolean maySoonFit = limits.of(from).stream()
-                .allMatch(limit -> limit.allows(situation.published())
-                        || (limits.drifts(limit) && limits.excess(limit, situation.published()) < LASTING_EXCESS));
-        return maySoonFit ? users.onlyTo(to -> Target.PREFERRED.compare(to, from) >= 0) : users;
+        boolean huge = limits.of(from).stream()
+                .anyMatch(limit -> !limit.origin() && limits.excess(limit, situation.published()) >= HUGE_EXCESS);
+        return users.onlyTo(to -> huge || Target.PREFERRED.compare(to, from) >= 0);
     }
 
     /** In every region, full targets give up their excess and an extra part of their users. */

@@ -301,7 +301,7 @@ record PartialMoves(Situation situation, RegionId region, Planner.Refused refuse
         return from.state() instanceof TargetState.Away left
                 && to.state() instanceof TargetState.Out outage
                 && left.leftAt().isBefore(outage.since())
-                && !to.remembered().relapses().anyAt(outage.since())
+                && !to.relapsed()
                 && from.heldBp() > from.configuredBp()
                 && TargetComparison.large(from.verdict(), to.verdict());
     }

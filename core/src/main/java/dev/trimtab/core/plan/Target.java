@@ -262,8 +262,9 @@ record Target(Situation situation, RegionId region, CdnId cdn) {
     /** Whether more than this part of its pages certainly fail. A move that is hard to undo must not follow from one unlucky round. */
     boolean failsMorePagesThan(double part) {
         Evidence evidence = verdict().evidence();
-        return Stream.of(evidence.present(), evidence.window())
-                .anyMatch(probes -> probes.exceeds(part * applicationProbesRatio(), CERTAIN_ALPHA));
+        return evidence.present().allFailed()
+                || Stream.of(evidence.present(), evidence.window())
+                        .anyMatch(probes -> probes.exceeds(part * applicationProbesRatio(), CERTAIN_ALPHA));
     }
 
     /** The part of an edge's probes that fetch pages. */
@@ -460,6 +461,13 @@ record Target(Situation situation, RegionId region, CdnId cdn) {
     boolean justBack() {
         return !situation.reached(
                 remembered().relapses().backAt().plus(situation.failback().holdDownMax()));
+    }
+
+    /** Whether users left it because of such a relapse. */
+    boolean relapsed() {
+        return state().out()
+                .filter(out -> remembered().relapses().anyAt(out.since()))
+                .isPresent();
     }
 
     /** Why it may not get more users; empty when it may. */

@@ -68,7 +68,7 @@ public record BlockedFailover(
 
     private static final Duration SAME_INCIDENT = Duration.ofMinutes(15);
 
-    /** A target that is down for this long has shown its present blocker. */
+    /** After a target has been down for this long, any blocker that still keeps its users has been found again. */
     private static final Duration STAYS_DOWN = Duration.ofMinutes(2);
 
     /** A smaller growth is not worth a word: present shares are estimates. */

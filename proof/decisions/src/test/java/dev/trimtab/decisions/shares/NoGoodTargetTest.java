@@ -179,9 +179,9 @@ class NoGoodTargetTest {
                 edge a weight=70 capacity=60%
                 edge b weight=30 capacity=85%
                 1m demand 50%
-                5m demand 101%
+                5m demand 100%
                 10m demand 50%
-                15m demand 101%
+                15m demand 100%
                 end 20m
                 """)).containsExactly(Map.of("b", 10_000), Map.of("a", 10_000));
     }

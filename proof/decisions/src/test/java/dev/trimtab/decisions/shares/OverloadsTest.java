@@ -585,4 +585,33 @@ class OverloadsTest {
                 end 15m
                 """.formatted(capacity, freeze))).containsOnlyKeys(used);
     }
+
+    @Test
+    void after_a_relapse_even_a_large_overload_waits_for_the_window() {
+        assertThat(allShares("""
+                settings default failback=window windowFrom=60 windowTo=120
+                edge a weight=70
+                edge b weight=30 capacity=60%
+                provider dns1 rfc2136
+                2m fail a 100% *
+                4m fail a 0% *
+                12m fail a 100% *
+                14m fail a 0% *
+                end 25m
+                """))
+                .extracting(shares -> shares.keySet().iterator().next())
+                .containsExactly("a", "b", "a", "b");
+    }
+
+    @Test
+    void an_outage_after_errors_sends_a_single_answer_even_to_a_far_too_small_cdn() {
+        assertThat(lastShares("""
+                edge a weight=70
+                edge b weight=30 capacity=10%
+                provider dns1 rfc2136
+                4m fail a 30% *
+                15m fail a 100% *
+                end 16m
+                """)).containsOnlyKeys("b");
+    }
 }
