@@ -53,7 +53,7 @@ record DepartureSteps(
             }
         }
         if (why == Why.FAILOVER && limited && (stuck || warmsUpInLongOutage(left))) {
-            left = allocation.moveWithHeadroom(left);
+            left = new ScarceRoom(situation, allocation).useHeadroom(left);
         }
         List<Users> withoutRoom = left.stream().filter(Users::mayMove).toList();
         Plan plan = asks ? forApproval(base, allocation, leaving, withoutRoom) : allocation.plan();
@@ -88,8 +88,8 @@ record DepartureSteps(
                 ? Ranking.NONE
                 : Overflow.insteadOf(full, refused, recovered).only(to -> allWhoLeaveMayUse(to, leaving));
         return switch (why) {
-            case FAILOVER -> allocation.failOver(allocation.warmestFirst(leaving), others);
-            case OPERATOR -> allocation.drain(leaving, others, automatic());
+            case FAILOVER -> new ScarceRoom(situation, allocation).failOver(leaving, others);
+            case OPERATOR -> new ScarceRoom(situation, allocation).drain(leaving, others, automatic());
             default -> allocation.move(leaving);
         };
     }

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -114,11 +115,10 @@ record Overloads(Situation situation, CapacityLimits limits) {
                 .filter(users -> users.source().edge())
                 .map(users -> users.onlyTo(works))
                 .toList();
-        allocation.moveWithRoom(
-                waiting,
-                from -> from.edge()
-                        ? Ranking.NONE
-                        : Overflow.insteadOf(from, full, recovered).only(works));
+        Function<Target, Ranking> fromOrigins = from -> from.edge()
+                ? Ranking.NONE
+                : Overflow.insteadOf(from, full, recovered).only(works);
+        new RoomMakers(situation, fromOrigins).move(allocation, waiting);
     }
 
     /** Only a huge overload sends users to a less preferred target. Otherwise the weights would bring them back whenever the demand falls. */

@@ -56,12 +56,15 @@ public record RemovedCdns(Situation situation, CapacityLimits limits, BiConsumer
         }
         // First within the custom rules. Users who do not fit there cannot stay, so the rules do not stop them.
         Allocation withinRules = new Allocation(situation, limits.andRulesOnShares(), current);
-        withinRules.moveWithRoom(
+        // Skip drained targets. If their users left here, the drain would cause no write.
+        RoomMakers room = new RoomMakers(
+                situation,
+                full -> full.drained() ? Ranking.NONE : Overflow.insteadOf(full, refused, Recovered.ALLOWED));
+        room.move(
+                withinRules,
                 usersIn(current, refused).stream()
                         .map(users -> users.onlyTo(to -> !to.sorryPage() && !to.mayStillFail()))
-                        .toList(),
-                // Skip drained targets. If their users left here, the drain would cause no write.
-                full -> full.drained() ? Ranking.NONE : Overflow.insteadOf(full, refused, Recovered.ALLOWED));
+                        .toList());
         Allocation allocation = new Allocation(situation, limits, withinRules.plan());
         List<Users> left = allocation.move(usersIn(withinRules.plan(), refused));
 
