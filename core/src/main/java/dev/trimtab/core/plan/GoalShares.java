@@ -30,13 +30,14 @@ record GoalShares(Situation situation, Plan plan, boolean limited, boolean enoug
     /**
      * @param base the published shares
      * @param keepsShare targets whose shares do not change
-     * @param rules whose limits apply in regions with a fault or a drain
+     * @param rules whose limits apply in regions with a fault, a drain, or users on an origin or a standby
      */
     static GoalShares of(Situation situation, Plan base, Predicate<Target> keepsShare, List<SafetyRuleSpec> rules) {
         Predicate<Target> away = keepsShare.or(GoalShares::returnsLate).or(GoalShares::awaitsHoldDown);
         GoalShares repaired = repaired(situation, base);
         // A working CDN that ends does not count as a fault of its region if the others can replace it.
         Set<RegionId> sound = situation.regions().stream()
+                .filter(region -> rules.isEmpty() || !situation.anyStandsIn(region))
                 .filter(region -> situation
                         .targets(region)
                         .filter(target -> !target.ending() || target.leaving() || !repaired.weightedSuffice(region))

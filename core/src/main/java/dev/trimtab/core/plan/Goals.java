@@ -95,7 +95,7 @@ final class Goals {
      */
     private int trustedBp(Target to) {
         boolean justBack = to.justBack();
-        if (situation.targetStates().allIn() || situation.oneAnswer() || !(justBack || followsSteps(to))) {
+        if (!usersDisplaced() || situation.oneAnswer() || !(justBack || followsSteps(to))) {
             return Shares.WHOLE;
         }
         int step = Math.max(failback.stepMaxBp(), justBack ? 0 : to.heldBp());
@@ -114,11 +114,18 @@ final class Goals {
                 && !situation.anyStandsIn(to.region());
     }
 
-    /** While a target is away, the others get its users in steps. Says when the pause since the last change ends. */
+    /** Whether a target is away, or an origin or a standby still serves users after a return. */
+    private boolean usersDisplaced() {
+        return !situation.targetStates().allIn()
+                || situation.allTargets().stream()
+                        .anyMatch(back -> back.justBack() && situation.anyStandsIn(back.region()));
+    }
+
+    /** While users are displaced, other targets get them in steps. Says when the pause since the last change ends. */
     Optional<String> pause() {
         return situation
                 .changed()
-                .filter(any -> !situation.targetStates().allIn())
+                .filter(any -> usersDisplaced())
                 .flatMap(last -> situation.pauseEnds(last.at()))
                 .map(end -> "the pause between steps lasts" + PlanReasons.until(end));
     }
@@ -156,7 +163,7 @@ final class Goals {
                                 && to.heldBp() + MORE_BP > rule.limit());
     }
 
-    /** Whether a target in use cannot take the users of an origin or a standby, and all others have their own shares and can take more. */
+    /** Whether a target in use cannot take the users of an origin or a standby, and the others can. */
     private static boolean passedOver(Target target) {
         Situation situation = target.situation();
         if (target.weight() == 0 || !situation.anyStandsIn(target.region())) {
@@ -166,22 +173,23 @@ final class Goals {
                 .filter(other -> other.weight() > 0 && !other.leaving())
                 .toList();
         // Users on an origin would wait as long as it is degraded. So a limited or slow edge may take them, too.
-        boolean originWouldKeepUsers =
-                situation.originStandsIn(target.region()) && target.returns().limitByHealthBp() == 0;
-        Predicate<Target> takes = other -> takesAnyShare(other)
-                || (originWouldKeepUsers
-                        && other.returns().limitByHealthBp() > 0
-                        && !other.showsErrors()
-                        && other.canEmptyOrigins());
+        boolean anotherEmptiesOrigin = situation.originStandsIn(target.region())
+                && target.returns().limitByHealthBp() == 0
+                && others.stream()
+                        .anyMatch(other -> other.returns().limitByHealthBp() > 0
+                                && !other.showsErrors()
+                                && other.canEmptyOrigins());
         // See worseForDisplaced.
         boolean aloneWithErrors = anyAway(target)
                 && TargetComparison.hasErrors(target.verdict())
                 && others.stream().noneMatch(other -> TargetComparison.hasErrors(other.verdict()));
         boolean full =
                 target.heldBp() < target.configuredBp() && situation.limits().full(target);
-        return (!target.healthy() || aloneWithErrors || SignalGate.limitUnknown(target) || full)
-                && !others.isEmpty()
-                && others.stream().allMatch(other -> other.heldBp() >= other.configuredBp() && takes.test(other));
+        return anotherEmptiesOrigin
+                || ((!target.healthy() || aloneWithErrors || SignalGate.limitUnknown(target) || full)
+                        && !others.isEmpty()
+                        && others.stream()
+                                .allMatch(other -> other.heldBp() >= other.configuredBp() && takesAnyShare(other)));
     }
 
     /** An edge with a limit does not: its room may be needed in another region. */

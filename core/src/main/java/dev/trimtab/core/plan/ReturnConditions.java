@@ -519,7 +519,7 @@ final class ReturnConditions {
     }
 
     /**
-     * Whether an edge is only slow, users are on an origin that is not much faster, and no better edge can take them. Their load
+     * Whether an edge is only slow, users are on an origin that is not much faster, and no better edge can take all of them. Their load
      * on the origin may be what slows the edges, so waiting would never end.
      */
     private boolean slowButNeeded() {
@@ -531,7 +531,7 @@ final class ReturnConditions {
                                 && !TargetComparison.gains(target.verdict(), origin.verdict()))
                 && target.others()
                         .noneMatch(other ->
-                                (other.availableEdge() && !situation.limits().full(other)) || fasterAlternative(other));
+                                (other.availableEdge() && other.hasRoomForOrigins()) || fasterAlternative(other));
     }
 
     /** Whether another slow edge can take those users, and they would leave this one for it. */

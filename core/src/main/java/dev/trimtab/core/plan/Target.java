@@ -328,8 +328,13 @@ record Target(Situation situation, RegionId region, CdnId cdn) {
                 && barred().isEmpty()
                 && SignalGate.holds(this).isEmpty()
                 && situation.spec().safetyRules().stream()
-                        .noneMatch(rule -> rule.cdn().equals(Optional.of(cdn)))
-                && situation.limits().roomFor(from -> !from.edge() && from.standsIn(), this);
+                        .noneMatch(rule -> !rule.shortens() && rule.cdn().equals(Optional.of(cdn)))
+                && hasRoomForOrigins();
+    }
+
+    /** Whether its capacity and the rules on its share leave room for all users whom origins serve in place of others. */
+    boolean hasRoomForOrigins() {
+        return situation.limits().andRulesOnShares().roomFor(from -> !from.edge() && from.standsIn(), this);
     }
 
     /** A network in which it is down for all agents. */

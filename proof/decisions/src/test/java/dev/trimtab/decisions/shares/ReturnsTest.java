@@ -375,4 +375,26 @@ class ReturnsTest {
                 .isNotEmpty()
                 .isSorted();
     }
+
+    @Test
+    void users_whom_a_rule_keeps_off_one_cdn_leave_the_origin_for_the_other_in_steps() {
+        assertThat(run("""
+                edge a weight=50
+                edge b weight=50 atMost=60%
+                origin o capacity=50%
+                1m fail a 100% *
+                2m weight a 10
+                3m fail a 0% *
+                end 1h
+                """).shares())
+                .filteredOn(answer -> answer.t() > 3 * 60)
+                .extracting(answer -> answer.bp().get("a") + " in minute " + answer.t() / 60)
+                .containsExactly(
+                        "100 in minute 23",
+                        "1100 in minute 28",
+                        "1667 in minute 33",
+                        "2667 in minute 38",
+                        "3667 in minute 43",
+                        "4000 in minute 48");
+    }
 }

@@ -672,4 +672,20 @@ class SlowCdnsTest {
                 end 30m
                 """)).hasSize(1);
     }
+
+    @ParameterizedTest
+    @CsvSource({
+        "atMost=70%, '', 2m fail b 100% *;5m fail b 0% *;5m slow b 170% *",
+        "capacity=60%, capacity=60%, 10m demand 150%;20m slow b 170% *;40m demand 100%"
+    })
+    void users_leave_the_origin_for_a_slow_cdn_if_the_healthy_one_cannot_take_them_all(
+            String a, String b, String events) {
+        assertThat(lastShares("""
+                edge a weight=50 %s
+                edge b weight=50 %s
+                origin o capacity=50%%
+                %s
+                end 45m
+                """.formatted(a, b, events.replace(';', '\n')))).containsOnlyKeys("a", "b");
+    }
 }
