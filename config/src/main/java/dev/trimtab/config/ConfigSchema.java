@@ -76,7 +76,7 @@ final class ConfigSchema {
                     new Choice(List.of("auto", "manual", "window")),
                     "auto",
                     "how a return starts: automatically, after an operator has approved its first plan, or automatically"
-                            + " during `window`. Partial faults elsewhere need neither; overloads of a third skip the window"),
+                            + " during `window`. Moves away from errors ignore this; large overloads ignore only the window"),
             optional(
                     "window",
                     Section.of(

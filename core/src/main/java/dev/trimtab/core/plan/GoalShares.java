@@ -35,9 +35,10 @@ record GoalShares(Situation situation, Plan plan, boolean limited, boolean enoug
     static GoalShares of(Situation situation, Plan base, Predicate<Target> keepsShare, List<SafetyRuleSpec> rules) {
         Predicate<Target> away = keepsShare.or(GoalShares::returnsLate).or(GoalShares::awaitsHoldDown);
         GoalShares repaired = repaired(situation, base);
-        // A working CDN that ends does not count as a fault of its region if the others can replace it.
         Set<RegionId> sound = situation.regions().stream()
+                // Users whom a rule keeps on an origin or a standby need another goal than the weights.
                 .filter(region -> rules.isEmpty() || !situation.anyStandsIn(region))
+                // A working CDN that ends does not count as a fault of its region if the others can replace it.
                 .filter(region -> situation
                         .targets(region)
                         .filter(target -> !target.ending() || target.leaving() || !repaired.weightedSuffice(region))

@@ -114,11 +114,12 @@ final class Goals {
                 && !situation.anyStandsIn(to.region());
     }
 
-    /** Whether a target is away, or an origin or a standby still serves users after a return. */
+    /** Whether a target is away, or a custom rule may have left users on an origin or a standby after a return. */
     private boolean usersDisplaced() {
         return !situation.targetStates().allIn()
-                || situation.allTargets().stream()
-                        .anyMatch(back -> back.justBack() && situation.anyStandsIn(back.region()));
+                || (situation.spec().safetyRules().stream().anyMatch(SafetyRuleSpec::shortens)
+                        && situation.allTargets().stream()
+                                .anyMatch(back -> back.justBack() && situation.anyStandsIn(back.region())));
     }
 
     /** While users are displaced, other targets get them in steps. Says when the pause since the last change ends. */
@@ -172,24 +173,28 @@ final class Goals {
         List<Target> others = target.others()
                 .filter(other -> other.weight() > 0 && !other.leaving())
                 .toList();
-        // Users on an origin would wait as long as it is degraded. So a limited or slow edge may take them, too.
-        boolean anotherEmptiesOrigin = situation.originStandsIn(target.region())
-                && target.returns().limitByHealthBp() == 0
-                && others.stream()
-                        .anyMatch(other -> other.returns().limitByHealthBp() > 0
-                                && !other.showsErrors()
-                                && other.canEmptyOrigins());
+        if (othersEmptyOrigin(target, others)) {
+            return true;
+        }
         // See worseForDisplaced.
         boolean aloneWithErrors = anyAway(target)
                 && TargetComparison.hasErrors(target.verdict())
                 && others.stream().noneMatch(other -> TargetComparison.hasErrors(other.verdict()));
         boolean full =
                 target.heldBp() < target.configuredBp() && situation.limits().full(target);
-        return anotherEmptiesOrigin
-                || ((!target.healthy() || aloneWithErrors || SignalGate.limitUnknown(target) || full)
-                        && !others.isEmpty()
-                        && others.stream()
-                                .allMatch(other -> other.heldBp() >= other.configuredBp() && takesAnyShare(other)));
+        return (!target.healthy() || aloneWithErrors || SignalGate.limitUnknown(target) || full)
+                && !others.isEmpty()
+                && others.stream().allMatch(other -> other.heldBp() >= other.configuredBp() && takesAnyShare(other));
+    }
+
+    /** Users on an origin would wait as long as this target is degraded. So a limited or slow edge may take them, too. */
+    private static boolean othersEmptyOrigin(Target target, List<Target> others) {
+        return target.situation().originStandsIn(target.region())
+                && target.returns().limitByHealthBp() == 0
+                && others.stream()
+                        .anyMatch(other -> other.returns().limitByHealthBp() > 0
+                                && !other.showsErrors()
+                                && other.canEmptyOrigins());
     }
 
     /** An edge with a limit does not: its room may be needed in another region. */

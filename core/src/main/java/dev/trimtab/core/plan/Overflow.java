@@ -86,8 +86,8 @@ record Overflow(Situation situation, RegionId region, Planner.Refused refused) {
                 || to.reducedForLatency()
                 || (recovered != Recovered.RESTED && returns.worksAgain())
                 || takesOverflowDespiteErrors(full, to, recovered);
-        // Like errors, a large overload does not wait for the window, unless the last return has failed.
-        boolean urgent = recovered != Recovered.RESTED && farAboveLimit(full) && !to.relapsed();
+        // Like errors, a large overload does not wait for the window. After a relapse, it waits for the hold-down.
+        boolean urgent = recovered != Recovered.RESTED && farAboveLimit(full) && (!to.relapsed() || to.rested());
         Optional<String> closed = urgent ? returns.waitForFreeze() : returns.closed();
         return closed.filter(any -> recovered != Recovered.ALLOWED || !returns.mayGainEarly())
                 .map(what -> to + " waits " + what)

@@ -52,7 +52,12 @@ record ReturnSteps(Situation situation, CapacityLimits limits, Goals goals, BiCo
             }
         }
         int most = base.moved(next);
-        CapacityLimits.Fit fit = limits.and(refused.shortening()).fit(base, next, use(base, next, growing, others));
+        CapacityLimits.Use use = most <= CapacityLimits.TRICKLE_BP
+                ? CapacityLimits.Use.HEADROOM
+                : wouldBeUndone(base, next, growing, others)
+                        ? CapacityLimits.Use.WITH_RESERVE
+                        : CapacityLimits.Use.NORMAL;
+        CapacityLimits.Fit fit = limits.and(refused.shortening()).fit(base, next, use);
         // A capacity does not make a step small.
         int leastBp = Math.min(Goals.MORE_BP, allowed);
         boolean small = fit.part() < 1 && (situation.oneAnswer() || most * fit.part() < leastBp || growsSoon(fit));
@@ -78,17 +83,15 @@ record ReturnSteps(Situation situation, CapacityLimits limits, Goals goals, BiCo
     }
 
     /**
-     * The first percent may use the headroom of an origin. Other steps may use a reserve only on the way to shares that fit, or
-     * to empty an origin: a rebalancing would undo them, again and again.
+     * Whether a step takes a reserve that a rebalancing would free again, because the whole return does not fit. Users who leave
+     * an origin or errors gain even so.
      */
-    private CapacityLimits.Use use(Plan base, Plan step, List<Target> growing, ToIntFunction<Target> others) {
-        if (base.moved(step) <= CapacityLimits.TRICKLE_BP) {
-            return CapacityLimits.Use.HEADROOM;
-        }
-        boolean undone = goals.part(base, step, CapacityLimits.Use.LASTING) < 1
-                && growing.stream().noneMatch(to -> situation.originStandsIn(to.region()))
+    private boolean wouldBeUndone(Plan base, Plan step, List<Target> growing, ToIntFunction<Target> others) {
+        return goals.part(base, step, CapacityLimits.Use.LASTING) < 1
+                && situation.allTargets().stream()
+                        .noneMatch(
+                                from -> from.shareIn(step) < from.shareIn(base) && (!from.edge() || from.showsErrors()))
                 && limits.overloads(base, end(base, growing, others));
-        return undone ? CapacityLimits.Use.WITH_RESERVE : CapacityLimits.Use.NORMAL;
     }
 
     /** The shares after the last step of these returns. */

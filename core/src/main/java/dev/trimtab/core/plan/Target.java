@@ -24,6 +24,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -332,9 +333,12 @@ record Target(Situation situation, RegionId region, CdnId cdn) {
                 && hasRoomForOrigins();
     }
 
-    /** Whether its capacity and the rules on its share leave room for all users whom origins serve in place of others. */
+    /** Whether all users of origins fit here, in the regions where it works: within its capacity and the rules on its share, less 5 %. */
     boolean hasRoomForOrigins() {
-        return situation.limits().andRulesOnShares().roomFor(from -> !from.edge() && from.standsIn(), this);
+        Predicate<Target> waits = from -> !from.edge()
+                && from.standsIn()
+                && !situation.target(from.region, cdn).leaving();
+        return situation.limits().andRulesOnShares().roomFor(waits, this);
     }
 
     /** A network in which it is down for all agents. */
@@ -468,7 +472,7 @@ record Target(Situation situation, RegionId region, CdnId cdn) {
                 remembered().relapses().backAt().plus(situation.failback().holdDownMax()));
     }
 
-    /** Whether users left it because of such a relapse. */
+    /** Whether it is out because it failed again soon after users had returned. */
     boolean relapsed() {
         return state().out()
                 .filter(out -> remembered().relapses().anyAt(out.since()))

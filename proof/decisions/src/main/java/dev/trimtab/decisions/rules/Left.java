@@ -45,6 +45,12 @@ final class Left {
         return now.losers(region).stream().anyMatch(cdn -> now.load(cdn, now.splitBefore()) > 0.9 * now.limit(cdn));
     }
 
+    /** Whether a third of that CDN's load was above its limit, less the reserve of 5 %. */
+    static boolean largeOverload(Situation now, String region) {
+        return now.losers(region).stream()
+                .anyMatch(cdn -> now.load(cdn, now.splitBefore()) >= 1.5 * 0.95 * now.limit(cdn));
+    }
+
     /** Whether users left a CDN that is full now, because it took those of a failing CDN in another region, or their cache misses. */
     static boolean madeRoom(Situation now, String region) {
         return now.losers(region).stream()

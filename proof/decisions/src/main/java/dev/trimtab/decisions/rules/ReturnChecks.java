@@ -66,7 +66,7 @@ final class ReturnChecks implements Check {
         boolean overflow = full
                 && now.all(Cdn.Kind.ORIGIN).contains(cdn)
                 && now.configuration().cdn(cdn).orElseThrow().weight(region) == 0;
-        if (!settings.windowOpen(now.t()) && !overflow) {
+        if (!settings.windowOpen(now.t()) && !overflow && !Left.largeOverload(now, region)) {
             findings.add(Rule.WINDOW, seen);
         }
         if (settings.failback().equals("manual") && now.t() - now.approvedAt() > 3 && !full) {

@@ -44,7 +44,7 @@ public enum Rule {
     HOLD_DOWN("Users return to a CDN only after it has worked for the hold-down."),
     SIGNAL("A CDN whose users report errors gets only users who must leave another one."),
     APPROVAL("With manual failback, no return begins without an approval."),
-    WINDOW("With a window for returns, they happen only inside it."),
+    WINDOW("With a window for returns, they happen only inside it, or to end a large overload."),
     SWINGS("Shares do not go back and forth after the last event."),
     WRITES("A fault and a return take few writes."),
 

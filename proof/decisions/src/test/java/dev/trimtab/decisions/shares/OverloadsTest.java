@@ -587,9 +587,9 @@ class OverloadsTest {
     }
 
     @Test
-    void after_a_relapse_even_a_large_overload_waits_for_the_window() {
-        assertThat(allShares("""
-                settings default failback=window windowFrom=60 windowTo=120
+    void after_a_relapse_a_large_overload_waits_for_the_hold_down_but_not_for_the_window() {
+        assertThat(run("""
+                settings default failback=window windowFrom=120 windowTo=180
                 edge a weight=70
                 edge b weight=30 capacity=60%
                 provider dns1 rfc2136
@@ -597,10 +597,11 @@ class OverloadsTest {
                 4m fail a 0% *
                 12m fail a 100% *
                 14m fail a 0% *
-                end 25m
-                """))
-                .extracting(shares -> shares.keySet().iterator().next())
-                .containsExactly("a", "b", "a", "b");
+                end 1h
+                """).shares())
+                .filteredOn(answer -> answer.t() > 0 && answer.bp().containsKey("a"))
+                .extracting(answer -> answer.t() / 60)
+                .containsExactly(9L, 54L);
     }
 
     @Test

@@ -397,4 +397,18 @@ class ReturnsTest {
                         "3667 in minute 43",
                         "4000 in minute 48");
     }
+
+    @Test
+    void after_a_return_the_origin_is_emptied_at_once_when_a_peak_ends() {
+        assertThat(lastShares("""
+                edge a weight=50 capacity=90%
+                edge b weight=50 capacity=25%
+                origin o capacity=200%
+                1m fail a 100% *
+                2m fail a 0% *
+                70m demand 300%
+                75m demand 100%
+                end 76m
+                """)).containsOnlyKeys("a", "b");
+    }
 }

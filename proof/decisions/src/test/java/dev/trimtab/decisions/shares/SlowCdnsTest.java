@@ -688,4 +688,21 @@ class SlowCdnsTest {
                 end 45m
                 """.formatted(a, b, events.replace(';', '\n')))).containsOnlyKeys("a", "b");
     }
+
+    @Test
+    void a_slow_cdn_gets_no_users_if_the_healthy_one_has_room_where_it_works() {
+        assertThat(lastSharesIn("de", """
+                region de 50%
+                edge a weight=50 capacity=70%
+                edge b weight=50
+                origin o
+                2m fail a 100% *
+                2m fail b 100% *
+                5m fail a 0% de
+                5m fail b 0% de
+                5m slow b 400% *
+                5m slow o 300% *
+                end 35m
+                """)).containsOnlyKeys("a", "o");
+    }
 }
