@@ -368,7 +368,7 @@ class ExpectedReasonsTest {
                 1m fail b 100%% *
                 3m fail b 0%% *
                 %s
-                4m capacity a 60%%
+                4m capacity a 70%%
                 end 5m
                 """.formatted(settings, event)).getLast()).contains("a keeps 100 %: " + hold);
     }
