@@ -29,8 +29,8 @@ final class Approvals {
      */
     private record Approval(
             String digest, Optional<Instant> interruptedAt, Optional<Generation> waitingGeneration, boolean accepted) {
-        /** Without a plan that waits for providers. */
-        Approval interrupted(Optional<Instant> since) {
+        /** The same approval when no plan of it waits for providers. {@code since} is its new {@code interruptedAt}. */
+        Approval notWaiting(Optional<Instant> since) {
             return new Approval(digest, since, Optional.empty(), accepted);
         }
     }
@@ -55,7 +55,7 @@ final class Approvals {
 
     /** The waiting plans of a name were withdrawn. Its approval now lasts only if the same shares are decided again. */
     void withdrawn(SteeredName name) {
-        byName.computeIfPresent(name, (same, approval) -> approval.interrupted(approval.interruptedAt()));
+        byName.computeIfPresent(name, (same, approval) -> approval.notWaiting(approval.interruptedAt()));
     }
 
     /** Notes the result of a step, and returns whether it ends the approval that the step has used. */
@@ -83,12 +83,12 @@ final class Approvals {
         boolean held = decision.holds() || decision.disposition() == Decision.Disposition.STAND_BY;
         boolean wanted = decision.wanted().map(Plan::digest).equals(Optional.of(digest));
         if (held && wanted) {
-            return Optional.of(approval.interrupted(Optional.empty()));
+            return Optional.of(approval.notWaiting(Optional.empty()));
         }
         Instant since = approval.interruptedAt().orElse(step.now());
         boolean mayResume = held || (decision.keeps() && !approval.accepted());
         return mayResume && !tooLong(since, step.now())
-                ? Optional.of(approval.interrupted(Optional.of(since)))
+                ? Optional.of(approval.notWaiting(Optional.of(since)))
                 : Optional.empty();
     }
 

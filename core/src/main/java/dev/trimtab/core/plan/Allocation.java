@@ -70,8 +70,7 @@ final class Allocation {
         shares.putAll(trial.shares);
     }
 
-    /** The same, with the limits that the trial has reached. */
-    void takeOver(Allocation trial) {
+    void takeSharesAndReachedLimits(Allocation trial) {
         takeShares(trial);
         full.clear();
         full.addAll(trial.full);

@@ -489,6 +489,11 @@ public final class CapacityLimits {
         return exceeded.stream().mapToDouble(limit -> excess(limit, plan)).sum();
     }
 
+    /** Whether at least this part of a target's published load is above one of its limits. Limits that count cache misses are left out. */
+    boolean overloadedBy(Target target, double part) {
+        return of(target).stream().anyMatch(limit -> !limit.origin() && excess(limit, situation.published()) >= part);
+    }
+
     /** Whether a target can serve all users of its region. */
     boolean roomForAll(Target to, Use use) {
         Plan now = situation.published();

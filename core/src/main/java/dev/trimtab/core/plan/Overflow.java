@@ -138,9 +138,6 @@ record Overflow(Situation situation, RegionId region, Planner.Refused refused) {
     }
 
     private boolean farAboveLimit(Target full) {
-        CapacityLimits limits = situation.limits();
-        return full.edge()
-                && limits.of(full).stream()
-                        .anyMatch(limit -> limits.excess(limit, situation.published()) >= LARGE_EXCESS);
+        return full.edge() && situation.limits().overloadedBy(full, LARGE_EXCESS);
     }
 }

@@ -124,8 +124,7 @@ record Overloads(Situation situation, CapacityLimits limits) {
     /** Only a huge overload sends users to a less preferred target. Otherwise the weights would bring them back whenever the demand falls. */
     private Users withoutBackAndForth(Users users) {
         Target from = users.source();
-        boolean huge = limits.of(from).stream()
-                .anyMatch(limit -> !limit.origin() && limits.excess(limit, situation.published()) >= HUGE_EXCESS);
+        boolean huge = limits.overloadedBy(from, HUGE_EXCESS);
         return users.onlyTo(to -> huge || Target.PREFERRED.compare(to, from) >= 0);
     }
 

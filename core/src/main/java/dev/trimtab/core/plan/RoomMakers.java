@@ -9,7 +9,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Users of full targets who go elsewhere, so that others find room. No more of them than needed.
+ * Users of full targets who go elsewhere, so that others find room.
  *
  * @param destinations where the users of a full target may go
  * @param movable those of a target's users who may make room
@@ -21,12 +21,16 @@ record RoomMakers(Situation situation, Function<Target, Ranking> destinations, U
 
     /** Like {@link Allocation#move}, but makes room for those who would have to stay. Returns those who still do. */
     List<Users> move(Allocation allocation, List<Users> all) {
+        if (situation.oneAnswer()) {
+            return allocation.move(all);
+        }
         List<Users> left = underEachLimit(allocation, all);
-        boolean edgeFull = !allocation.reached().stream().allMatch(Limit::origin);
-        return left.isEmpty() || situation.oneAnswer() || !edgeFull ? left : withOriginFirst(allocation, left);
+        boolean edgeAndOriginFull =
+                allocation.fillsOrigin() && !allocation.reached().stream().allMatch(Limit::origin);
+        return !left.isEmpty() && edgeAndOriginFull ? withOriginFirst(allocation, left) : left;
     }
 
-    /** Users of a full edge cannot make room if their cache misses do not fit. So this tries to move those of a full origin first. */
+    /** Users of a full edge cannot make room if their cache misses do not fit. So this tries to empty a full origin first. */
     private List<Users> withOriginFirst(Allocation allocation, List<Users> waiting) {
         Allocation trial = allocation.copy();
         Stream<Target> origins = allocation.reached().stream()
@@ -44,7 +48,7 @@ record RoomMakers(Situation situation, Function<Target, Ranking> destinations, U
         if (!left.isEmpty() && Users.sum(left) > Users.sum(waiting) - Goals.MORE_BP) {
             return waiting;
         }
-        allocation.takeOver(trial);
+        allocation.takeSharesAndReachedLimits(trial);
         return left;
     }
 
@@ -55,9 +59,6 @@ record RoomMakers(Situation situation, Function<Target, Ranking> destinations, U
     /** Moves users, and makes room under each limit that stops them. */
     private List<Users> underEachLimit(Allocation allocation, List<Users> all) {
         List<Users> left = allocation.move(all);
-        if (situation.oneAnswer()) {
-            return left;
-        }
         for (Limit limit : allocation.reached()) {
             // The full CDN may fail in another region. Its waiting users there make room first.
             List<Users> leaving = left.stream()
@@ -148,7 +149,7 @@ record RoomMakers(Situation situation, Function<Target, Ranking> destinations, U
             }
         }
         if (best != allocation) {
-            allocation.takeOver(best);
+            allocation.takeSharesAndReachedLimits(best);
         }
         return fewest;
     }

@@ -547,7 +547,7 @@ class OverloadsTest {
                 "1m demand 101%;2m fail a 100% *;4m fail a 0% *",
                 "2m pin p * b=100% until 7m"
             })
-    void a_single_answer_returns_to_the_larger_of_two_small_cdns_whatever_the_weights_are(String events) {
+    void a_single_answer_leaves_a_huge_overload_for_a_larger_cdn_with_a_lower_weight(String events) {
         assertThat(allShares("""
                 edge a weight=30 capacity=90%%
                 edge b weight=70 capacity=30%%
