@@ -91,19 +91,26 @@ final class PlanningStateJson {
             @JsonProperty("holdDown") Duration holdDown,
             @JsonProperty("cleanSince") Optional<Instant> cleanSince,
             @JsonProperty("fault") Optional<Fault> fault) {
-        static Failed of(TargetState.Out out) {
-            boolean implied = out.equals(new TargetState.Out(out.since(), out.holdDown(), out.cleanSince()));
-            Optional<Fault> fault =
-                    implied ? Optional.empty() : Optional.of(new Fault(out.since(), out.failingSince()));
+        static Failed of(TargetState.Out out, Optional<Instant> failingSince) {
+            Optional<Fault> fault = failingSince.equals(out.impliedFault())
+                    ? Optional.empty()
+                    : Optional.of(new Fault(out.since(), failingSince));
             return new Failed(out.since(), out.holdDown(), out.cleanSince(), fault);
         }
 
         TargetState.Out out() {
+            return new TargetState.Out(since, holdDown, cleanSince);
+        }
+
+        Optional<Instant> failingSince() {
             return fault.filter(own -> own.outSince.equals(since))
-                    .map(own -> new TargetState.Out(since, holdDown, cleanSince, own.since))
-                    .orElseGet(() -> new TargetState.Out(since, holdDown, cleanSince));
+                    .map(Fault::since)
+                    .orElseGet(out()::impliedFault);
         }
     }
+
+    /** The fault of a CDN that is not out. */
+    private record Failing(@JsonProperty("failingSince") Optional<Instant> since) {}
 
     /** Counts only while both have the same {@code cacheAt}: an earlier version stores a newer cache, and keeps the old stall. */
     private record Stall(
@@ -142,15 +149,18 @@ final class PlanningStateJson {
             node.setAll(JSON.write(StoredCache.of(place.cache())));
         }
         place.slowness().ifPresent(slow -> node.setAll(JSON.write(slow)));
+        if (place.state().out().isEmpty() && place.failingSince().isPresent()) {
+            node.setAll(JSON.write(new Failing(place.failingSince())));
+        }
         node.put("standing", place.state().word());
         return switch (place.state()) {
             case TargetState.In in -> node;
             case TargetState.Returning returning -> node.setAll(JSON.write(returning));
             case TargetState.Eased eased -> node.setAll(JSON.write(eased));
-            case TargetState.Out out -> node.setAll(JSON.write(Failed.of(out)));
+            case TargetState.Out out -> node.setAll(JSON.write(Failed.of(out, place.failingSince())));
             case TargetState.Drained drained -> {
                 node.put("by", drained.interventionId());
-                drained.failed().ifPresent(out -> node.setAll(JSON.write(Failed.of(out))));
+                drained.failed().ifPresent(out -> node.setAll(JSON.write(Failed.of(out, place.failingSince()))));
                 yield node;
             }
         };
@@ -182,15 +192,17 @@ final class PlanningStateJson {
             // Earlier versions do not store this time, a cache or slowness.
             place.putIfAbsent("backAt", place.textNode(Instant.EPOCH.toString()));
             TargetStates.Key key = JSON.read(place, TargetStates.Key.class);
+            TargetState state = standing(key, place, stored.publication);
             places.put(
                     key,
                     new StateWithRelapses(
-                            standing(key, place, stored.publication),
+                            state,
                             JSON.read(place, TargetState.Relapses.class),
                             place.has("cacheAt")
                                     ? JSON.read(place, StoredCache.class).cache()
                                     : Cache.WARM,
-                            place.has("slowSince") ? Optional.of(JSON.read(place, Slowness.class)) : Optional.empty()));
+                            place.has("slowSince") ? Optional.of(JSON.read(place, Slowness.class)) : Optional.empty(),
+                            failingSince(state, place)));
         }
         return new Memory(
                 stored.publication.map(published -> published.publication(name)),
@@ -217,6 +229,16 @@ final class PlanningStateJson {
                                 : Optional.empty());
             default -> unchanged(key, place, published);
         };
+    }
+
+    private static Optional<Instant> failingSince(TargetState state, ObjectNode place) {
+        if (state.out().isEmpty()) {
+            return JSON.read(place, Failing.class).since();
+        }
+        boolean knownStanding = state.word().equals(text(place, "standing"));
+        return knownStanding
+                ? JSON.read(place, Failed.class).failingSince()
+                : state.out().flatMap(TargetState.Out::impliedFault);
     }
 
     /**

@@ -85,6 +85,10 @@ class StoredBytesTest {
             row(run, DrillJson::json, DrillJson::read);
         }
         row(stalled(Optional.of(NOW)), PlanningStateJson::json, json -> PlanningStateJson.read(WWW, json));
+        row(
+                only(StateWithRelapses.IN.withFailingSince(Optional.of(NOW))),
+                PlanningStateJson::json,
+                json -> PlanningStateJson.read(WWW, json));
         try (InputStream stored = Objects.requireNonNull(getClass().getResourceAsStream("/stored-rows.jsonl"))) {
             assertThat(rows)
                     .containsExactlyElementsOf(new String(stored.readAllBytes(), StandardCharsets.UTF_8)
@@ -176,12 +180,14 @@ class StoredBytesTest {
                         new TargetState.Returning(100, NOW, NOW),
                         TargetState.Relapses.NONE,
                         StateWithRelapses.Cache.WARM,
-                        Optional.of(new Slowness(400, 4.5, NOW)))));
+                        Optional.of(new Slowness(400, 4.5, NOW)),
+                        Optional.empty())));
     }
 
     private static Memory out(Optional<Instant> failingSince) {
-        return only(StateWithRelapses.IN.with(
-                new TargetState.Out(NOW, Duration.ofMinutes(20), Optional.empty(), failingSince)));
+        return only(StateWithRelapses.IN
+                .with(new TargetState.Out(NOW, Duration.ofMinutes(20), Optional.empty()))
+                .withFailingSince(failingSince));
     }
 
     private static Memory stalled(Optional<Instant> since) {

@@ -6,14 +6,23 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
-/** What is remembered of a CDN in a region: its state, its relapses, how warm its cache is, and whether it is slow. */
+/**
+ * What is remembered of a CDN in a region: its state, its relapses, how warm its cache is, and whether it is slow or fails.
+ *
+ * @param failingSince when its present fault began, whether users have left or not; empty once it is usable without many errors.
+ *     Verdicts do not say that: they begin anew when a controller starts
+ */
 public record StateWithRelapses(
-        TargetState state, TargetState.Relapses relapses, Cache cache, Optional<Slowness> slowness) {
+        TargetState state,
+        TargetState.Relapses relapses,
+        Cache cache,
+        Optional<Slowness> slowness,
+        Optional<Instant> failingSince) {
     public static final StateWithRelapses IN = new StateWithRelapses(new TargetState.In(), TargetState.Relapses.NONE);
 
     /** With a warm cache, and not slow. */
     public StateWithRelapses(TargetState state, TargetState.Relapses relapses) {
-        this(state, relapses, Cache.WARM, Optional.empty());
+        this(state, relapses, Cache.WARM, Optional.empty(), state.out().flatMap(TargetState.Out::impliedFault));
     }
 
     /**
@@ -79,19 +88,23 @@ public record StateWithRelapses(
     }
 
     public StateWithRelapses with(TargetState next) {
-        return new StateWithRelapses(next, relapses, cache, slowness);
+        return new StateWithRelapses(next, relapses, cache, slowness, failingSince);
     }
 
     StateWithRelapses with(TargetState.Relapses next) {
-        return new StateWithRelapses(state, next, cache, slowness);
+        return new StateWithRelapses(state, next, cache, slowness, failingSince);
     }
 
     public StateWithRelapses with(Cache next) {
-        return new StateWithRelapses(state, relapses, next, slowness);
+        return new StateWithRelapses(state, relapses, next, slowness, failingSince);
     }
 
     StateWithRelapses withSlowness(Optional<Slowness> next) {
-        return next.equals(slowness) ? this : new StateWithRelapses(state, relapses, cache, next);
+        return next.equals(slowness) ? this : new StateWithRelapses(state, relapses, cache, next, failingSince);
+    }
+
+    public StateWithRelapses withFailingSince(Optional<Instant> next) {
+        return next.equals(failingSince) ? this : new StateWithRelapses(state, relapses, cache, slowness, next);
     }
 
     /** Corrects times that are later than {@code now}, because the clock was ahead when they were noted. */
@@ -101,7 +114,11 @@ public record StateWithRelapses(
             return this;
         }
         StateWithRelapses past = new StateWithRelapses(
-                state.upTo(now), relapses.upTo(now), cache.upTo(now), slowness.map(slow -> slow.upTo(now)));
+                state.upTo(now),
+                relapses.upTo(now),
+                cache.upTo(now),
+                slowness.map(slow -> slow.upTo(now)),
+                failingSince.map(since -> ClockSkewGuard.happened(since, now)));
         return past.equals(this) ? this : past;
     }
 }

@@ -43,7 +43,8 @@ public final class TargetMemory {
         TargetMemory memory = new TargetMemory(situation, accepted);
         TreeMap<TargetStates.Key, StateWithRelapses> changed = new TreeMap<>();
         for (Target target : situation.allTargets()) {
-            StateWithRelapses next = withSlowness(target, memory.withCache(target, memory.next(target)));
+            StateWithRelapses next = withSlowness(target, memory.withCache(target, memory.next(target)))
+                    .withFailingSince(failingSince(target));
             if (!next.equals(situation.targetStates().byRegionAndCdn().get(target.key()))) {
                 changed.put(target.key(), next);
             }
@@ -85,6 +86,16 @@ public final class TargetMemory {
 
     private static StateWithRelapses withSlowness(Target target, StateWithRelapses next) {
         return next.withSlowness(next.state() instanceof TargetState.In ? Optional.empty() : Slowness.of(target));
+    }
+
+    /** Neither a gap in the reports nor a usable verdict with many errors ends a fault. */
+    private static Optional<Instant> failingSince(Target target) {
+        Optional<Instant> known = target.remembered().failingSince();
+        if (target.hiddenByGate() || (target.usable() && (known.isEmpty() || !target.hasManyErrors()))) {
+            return Optional.empty();
+        }
+        Verdict verdict = target.verdict();
+        return known.isEmpty() && verdict.state().fails() ? Optional.of(verdict.since()) : known;
     }
 
     private StateWithRelapses next(Target target) {
@@ -186,7 +197,7 @@ public final class TargetMemory {
 
     /** Whether it has worked since users left, and is completely down now. With intermittent errors, it may have worked by chance. */
     private static boolean downAgain(Target target, TargetState.Out out) {
-        return out.failingSince().filter(out.since()::isBefore).isPresent() && target.servesNothing();
+        return target.remembered().failingSince().filter(out.since()::isBefore).isPresent() && target.servesNothing();
     }
 
     /** Users have left it, or would not be sent to it, because it fails. */
@@ -196,11 +207,7 @@ public final class TargetMemory {
                 target.justBack() || (remembered.afterFault() && !(remembered.state() instanceof TargetState.Eased));
         StateWithRelapses counted =
                 relapse ? remembered.with(remembered.relapses().oneMore(now)) : remembered;
-        return counted.with(new TargetState.Out(
-                now,
-                counted.relapses().holdDown(failback, now),
-                Optional.empty(),
-                Optional.of(target.verdict().since())));
+        return counted.with(new TargetState.Out(now, counted.relapses().holdDown(failback, now), Optional.empty()));
     }
 
     /** A target that users left: it gets more of them with an accepted step, and is in use again at its full share. */
@@ -290,8 +297,7 @@ public final class TargetMemory {
     /** The fault that a drained CDN had before, or has had since, with the present progress of its hold-down. */
     private Optional<TargetState.Out> outDuringDrain(Target target) {
         Optional<TargetState.Out> before = target.state() instanceof TargetState.Eased eased
-                ? Optional.of(
-                        new TargetState.Out(eased.steppedAt(), eased.holdDown(), eased.cleanSince(), Optional.empty()))
+                ? Optional.of(new TargetState.Out(eased.steppedAt(), eased.holdDown(), eased.cleanSince()))
                 : target.state().out();
         return before.or(() -> Optional.of(new TargetState.Out(now, failback.holdDown(), Optional.empty()))
                         .filter(any -> target.unhealthy() || wouldLoseUsers(target)))
@@ -300,12 +306,8 @@ public final class TargetMemory {
 
     /** Since when it has been healthy. A changed hold-down also applies to CDNs that are out already. */
     private TargetState.Out noted(Target target, TargetState.Out out) {
-        Verdict verdict = target.verdict();
-        Optional<Instant> failing = verdict.state().fails()
-                ? out.failingSince().or(() -> Optional.of(verdict.since()))
-                : out.failingSince().filter(any -> !target.usable() || target.hasManyErrors());
         Duration holdDown = target.remembered().relapses().holdDown(failback, out.since());
-        return new TargetState.Out(out.since(), holdDown, cleanSince(target, out), failing);
+        return new TargetState.Out(out.since(), holdDown, cleanSince(target, out));
     }
 
     private TargetState.Eased noted(Target target, TargetState.Eased eased) {
@@ -334,10 +336,13 @@ public final class TargetMemory {
                 int configured = name.configuredBp(region, target);
                 boolean less = share < configured - Shares.PROVIDER_ROUNDING_BP || (share == 0 && configured > 0);
                 if (less && remembered.state() instanceof TargetState.In) {
-                    TargetState targetState = share == 0
-                            ? new TargetState.Out(now, name.failback().holdDown(), Optional.empty())
-                            : new TargetState.Returning(share, now, now);
-                    targetStates.put(new TargetStates.Key(region, target.cdn()), remembered.with(targetState));
+                    StateWithRelapses next = share == 0
+                            ? remembered
+                                    .with(new TargetState.Out(
+                                            now, name.failback().holdDown(), Optional.empty()))
+                                    .withFailingSince(remembered.failingSince().or(() -> Optional.of(now)))
+                            : remembered.with(new TargetState.Returning(share, now, now));
+                    targetStates.put(new TargetStates.Key(region, target.cdn()), next);
                 }
             }
         }

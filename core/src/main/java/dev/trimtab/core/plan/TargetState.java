@@ -58,18 +58,15 @@ public sealed interface TargetState {
      * @param since when it failed
      * @param holdDown how long it must be healthy before users return
      * @param cleanSince since when it has been healthy; errors or a long time without a verdict reset it, without doubling the hold-down
-     * @param failingSince when its present fault began; empty once it is usable without many errors. Verdicts begin anew
-     *     when a controller starts, and {@code since} outlasts a recovery
      */
     record Out(
             @SentAs("since") Instant since,
             @SentAs("holdDownMs") Duration holdDown,
-            @SentAs("cleanSince") Optional<Instant> cleanSince,
-            Optional<Instant> failingSince)
+            @SentAs("cleanSince") Optional<Instant> cleanSince)
             implements Away {
-        /** A CDN that is healthy now, or has failed all the time. */
-        public Out(Instant since, Duration holdDown, Optional<Instant> cleanSince) {
-            this(since, holdDown, cleanSince, cleanSince.isPresent() ? Optional.empty() : Optional.of(since));
+        /** When its fault began if nothing else is known: unless it is healthy now, it has failed all the time. */
+        public Optional<Instant> impliedFault() {
+            return cleanSince.isPresent() ? Optional.empty() : Optional.of(since);
         }
 
         /** The hold-down for messages, in minutes when they are whole. */
@@ -82,8 +79,7 @@ public sealed interface TargetState {
             return new Out(
                     ClockSkewGuard.happened(since, now),
                     holdDown,
-                    cleanSince.map(clean -> ClockSkewGuard.happened(clean, now)),
-                    failingSince.map(failing -> ClockSkewGuard.happened(failing, now)));
+                    cleanSince.map(clean -> ClockSkewGuard.happened(clean, now)));
         }
 
         @SentAs("returnsAt")

@@ -83,7 +83,7 @@ public record TargetStates(SortedMap<Key, StateWithRelapses> byRegionAndCdn) {
         return byRegionAndCdn.getOrDefault(new Key(region, cdn), StateWithRelapses.IN);
     }
 
-    /** Since when a verdict has been true. The fault of a CDN that is out may have begun before this controller started. */
+    /** Since when a verdict has been true. A fault may have begun before this controller started. */
     public Instant since(Verdict verdict) {
         return failingSince(verdict)
                 .filter(stored -> verdict.state().fails() && stored.isBefore(verdict.since()))
@@ -113,14 +113,10 @@ public record TargetStates(SortedMap<Key, StateWithRelapses> byRegionAndCdn) {
         if (verdict.state().usable() && !TargetComparison.hasManyErrors(verdict)) {
             return Optional.empty();
         }
-        // A fault is stored only after users have left. Until then, as in a freeze, its time comes from the verdict.
+        // What is remembered does not contain the verdict of this round yet.
         Optional<Instant> seen = verdict.state() == Verdict.State.UNKNOWN
                 ? Optional.of(verdict.sameUseSince()).filter(any -> verdict.lostWhileFailing())
                 : Optional.of(verdict.since());
-        return of(verdict.region(), verdict.target().cdn())
-                .state()
-                .out()
-                .flatMap(TargetState.Out::failingSince)
-                .or(() -> seen);
+        return of(verdict.region(), verdict.target().cdn()).failingSince().or(() -> seen);
     }
 }

@@ -167,8 +167,11 @@ public record NameView(
         return Optional.ofNullable(verdicts.get(region)).map(ofRegion -> ofRegion.get(cdn));
     }
 
-    /** See {@link TargetComparison#keepsFailing}. */
+    /** See {@link TargetComparison#keepsFailing}. Missing reports do not end a fault. */
     public boolean keepsFailing(RegionId region, CdnId cdn) {
-        return verdict(region, cdn).filter(TargetComparison::keepsFailing).isPresent();
+        return verdict(region, cdn)
+                .filter(verdict ->
+                        TargetComparison.keepsFailing(verdict) || targetStates().mayStillFail(verdict))
+                .isPresent();
     }
 }

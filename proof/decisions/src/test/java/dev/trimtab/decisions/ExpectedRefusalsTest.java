@@ -34,6 +34,22 @@ class ExpectedRefusalsTest {
                 """)).singleElement().asString().contains("limit-b");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"0s freeze f everything until 30m", "0s automation recommend", "0s capacity b 50%"})
+    void a_restart_does_not_forget_the_outage_of_a_cdn_that_users_could_not_leave(String blocker) {
+        assertThat(refusals("""
+                edge a weight=50
+                edge b weight=50
+                1m fail a 100% *
+                2m silent default-0,default-1,de-0,de-1
+                3m restart
+                4m30s drain d b * until 20m
+                """ + blocker + "\n"))
+                .singleElement()
+                .asString()
+                .contains("a has not been seen to work since it failed");
+    }
+
     @Test
     void a_drain_that_finds_a_detour_everywhere_is_accepted() {
         assertThat(refusals("""

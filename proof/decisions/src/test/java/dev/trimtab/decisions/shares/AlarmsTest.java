@@ -481,4 +481,35 @@ class AlarmsTest {
                 end 12m
                 """)).contains("no other CDN works").doesNotContain("after taking the users");
     }
+
+    @Test
+    void missing_reports_do_not_end_the_alarm_about_a_blocked_failover() {
+        String blind = """
+                edge a weight=50
+                edge b weight=50
+                0s freeze f everything until 1h
+                1m fail a 100% *
+                5m silent default-0,default-1
+                end 30m
+                """;
+
+        assertThat(alarms(blind)).contains("failover.blocked").doesNotContain("failover.unblocked");
+        assertThat(alarms(blind + "10m fail a 0% *\n15m heard default-0,default-1"))
+                .contains("failover.unblocked");
+    }
+
+    @Test
+    void an_alarm_after_a_restart_says_when_the_fault_began() {
+        assertThat(run("""
+                edge a weight=50
+                edge b weight=50
+                0s freeze f everything until 1h
+                1m fail a 100% *
+                10m restart
+                end 11m
+                """).alarms())
+                .filteredOn(alarm -> alarm.type().equals("failover.blocked"))
+                .hasSize(2)
+                .allMatch(alarm -> alarm.sentence().contains("since 10:01:00"));
+    }
 }
