@@ -1,0 +1,52 @@
+package dev.trimtab.decisions.shares;
+
+import static dev.trimtab.decisions.shares.Runs.run;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A CDN is down for half of the users, in a region that gets the same answer as {@code default}. */
+@Tag("slow")
+class RegionsWithOneAnswerTest {
+    private static final String A_DOWN_IN_DE = """
+            region default 50%
+            region de 50%
+            provider dns1 rfc2136
+            edge a weight=60
+            1m fail a 100% de
+            end 1h
+            """;
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "10m restart", "2m fail a 80% de"})
+    void users_stay_on_an_origin_that_can_carry_them(String event) {
+        assertThat(answers("origin o\n" + event)).containsExactly("a", "o");
+    }
+
+    @Test
+    void they_return_when_the_cdn_works_there_again() {
+        assertThat(answers("origin o\n10m fail a 0% de")).containsExactly("a", "o", "a");
+    }
+
+    @Test
+    void users_stay_on_a_cdn_with_fewer_errors() {
+        assertThat(answers("edge b weight=40\n10m fail b 27% *")).containsExactly("a", "b");
+    }
+
+    @Test
+    void an_origin_that_is_too_small_does_not_keep_them_on_a_cdn_with_more_errors() {
+        assertThat(answers("edge b weight=40\norigin o capacity=20%\n10m fail b 85% *"))
+                .containsExactly("a", "b", "a");
+    }
+
+    private static List<String> answers(String more) {
+        return run(A_DOWN_IN_DE + more).shares().stream()
+                .filter(answer -> answer.region().equals("de"))
+                .map(answer -> String.join(" ", answer.bp().keySet()))
+                .toList();
+    }
+}
