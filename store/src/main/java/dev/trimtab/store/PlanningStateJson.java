@@ -7,6 +7,7 @@ import dev.trimtab.core.name.ProviderId;
 import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.name.Shares;
 import dev.trimtab.core.name.SteeredName;
+import dev.trimtab.core.plan.Faults;
 import dev.trimtab.core.plan.Move;
 import dev.trimtab.core.plan.Plan;
 import dev.trimtab.core.plan.Slowness;
@@ -91,10 +92,10 @@ final class PlanningStateJson {
             @JsonProperty("holdDown") Duration holdDown,
             @JsonProperty("cleanSince") Optional<Instant> cleanSince,
             @JsonProperty("fault") Optional<Fault> fault) {
-        static Failed of(TargetState.Out out, Optional<Instant> failingSince) {
-            Optional<Fault> fault = failingSince.equals(out.impliedFault())
+        static Failed of(TargetState.Out out, Optional<Instant> downSince) {
+            Optional<Fault> fault = downSince.equals(out.impliedFault())
                     ? Optional.empty()
-                    : Optional.of(new Fault(out.since(), failingSince));
+                    : Optional.of(new Fault(out.since(), downSince));
             return new Failed(out.since(), out.holdDown(), out.cleanSince(), fault);
         }
 
@@ -102,15 +103,23 @@ final class PlanningStateJson {
             return new TargetState.Out(since, holdDown, cleanSince);
         }
 
-        Optional<Instant> failingSince() {
+        Optional<Instant> downSince() {
             return fault.filter(own -> own.outSince.equals(since))
                     .map(Fault::since)
                     .orElseGet(out()::impliedFault);
         }
     }
 
-    /** The fault of a CDN that is not out. */
-    private record Failing(@JsonProperty("failingSince") Optional<Instant> since) {}
+    /** @param downSince of a CDN that is not out; for the others, see {@link Failed} */
+    private record StoredFaults(
+            @JsonProperty("downSince") Optional<Instant> downSince,
+            @JsonProperty("errorsSince") Optional<Instant> errorsSince) {
+        static StoredFaults of(StateWithRelapses place) {
+            Faults faults = place.faults();
+            return new StoredFaults(
+                    faults.downSince().filter(any -> place.state().out().isEmpty()), faults.errorsSince());
+        }
+    }
 
     /** Counts only while both have the same {@code cacheAt}: an earlier version stores a newer cache, and keeps the old stall. */
     private record Stall(
@@ -149,18 +158,21 @@ final class PlanningStateJson {
             node.setAll(JSON.write(StoredCache.of(place.cache())));
         }
         place.slowness().ifPresent(slow -> node.setAll(JSON.write(slow)));
-        if (place.state().out().isEmpty() && place.failingSince().isPresent()) {
-            node.setAll(JSON.write(new Failing(place.failingSince())));
+        if (!place.faults().equals(Faults.NONE)) {
+            node.setAll(JSON.write(StoredFaults.of(place)));
         }
         node.put("standing", place.state().word());
         return switch (place.state()) {
             case TargetState.In in -> node;
             case TargetState.Returning returning -> node.setAll(JSON.write(returning));
             case TargetState.Eased eased -> node.setAll(JSON.write(eased));
-            case TargetState.Out out -> node.setAll(JSON.write(Failed.of(out, place.failingSince())));
+            case TargetState.Out out ->
+                node.setAll(JSON.write(Failed.of(out, place.faults().downSince())));
             case TargetState.Drained drained -> {
                 node.put("by", drained.interventionId());
-                drained.failed().ifPresent(out -> node.setAll(JSON.write(Failed.of(out, place.failingSince()))));
+                drained.failed()
+                        .ifPresent(out -> node.setAll(
+                                JSON.write(Failed.of(out, place.faults().downSince()))));
                 yield node;
             }
         };
@@ -202,7 +214,7 @@ final class PlanningStateJson {
                                     ? JSON.read(place, StoredCache.class).cache()
                                     : Cache.WARM,
                             place.has("slowSince") ? Optional.of(JSON.read(place, Slowness.class)) : Optional.empty(),
-                            failingSince(state, place)));
+                            faults(state, place)));
         }
         return new Memory(
                 stored.publication.map(published -> published.publication(name)),
@@ -231,14 +243,13 @@ final class PlanningStateJson {
         };
     }
 
-    private static Optional<Instant> failingSince(TargetState state, ObjectNode place) {
-        if (state.out().isEmpty()) {
-            return JSON.read(place, Failing.class).since();
-        }
+    private static Faults faults(TargetState state, ObjectNode place) {
+        StoredFaults stored = JSON.read(place, StoredFaults.class);
         boolean knownStanding = state.word().equals(text(place, "standing"));
-        return knownStanding
-                ? JSON.read(place, Failed.class).failingSince()
-                : state.out().flatMap(TargetState.Out::impliedFault);
+        Optional<Instant> down = state.out()
+                .map(out -> knownStanding ? JSON.read(place, Failed.class).downSince() : out.impliedFault())
+                .orElse(stored.downSince);
+        return new Faults(down, stored.errorsSince);
     }
 
     /**

@@ -11,6 +11,7 @@ import dev.trimtab.core.name.ProviderId;
 import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.name.Shares;
 import dev.trimtab.core.name.SteeredName;
+import dev.trimtab.core.plan.Faults;
 import dev.trimtab.core.plan.Slowness;
 import dev.trimtab.core.plan.StateWithRelapses;
 import dev.trimtab.core.plan.TargetState;
@@ -86,7 +87,7 @@ class StoredBytesTest {
         }
         row(stalled(Optional.of(NOW)), PlanningStateJson::json, json -> PlanningStateJson.read(WWW, json));
         row(
-                only(StateWithRelapses.IN.withFailingSince(Optional.of(NOW))),
+                only(StateWithRelapses.IN.with(new Faults(Optional.of(NOW), Optional.of(NOW.plusSeconds(180))))),
                 PlanningStateJson::json,
                 json -> PlanningStateJson.read(WWW, json));
         try (InputStream stored = Objects.requireNonNull(getClass().getResourceAsStream("/stored-rows.jsonl"))) {
@@ -181,13 +182,13 @@ class StoredBytesTest {
                         TargetState.Relapses.NONE,
                         StateWithRelapses.Cache.WARM,
                         Optional.of(new Slowness(400, 4.5, NOW)),
-                        Optional.empty())));
+                        Faults.NONE)));
     }
 
     private static Memory out(Optional<Instant> failingSince) {
         return only(StateWithRelapses.IN
                 .with(new TargetState.Out(NOW, Duration.ofMinutes(20), Optional.empty()))
-                .withFailingSince(failingSince));
+                .with(Faults.down(failingSince)));
     }
 
     private static Memory stalled(Optional<Instant> since) {

@@ -58,10 +58,9 @@ record Drains(Situation situation, RegionId region, Planner.Refused refused) imp
 
     /** Whether users would go from a working target to one with many errors. The drain would keep them there when it is UNHEALTHY again. */
     private static boolean bringsManyErrors(Target from, Target to) {
-        boolean running = from.state() instanceof TargetState.Drained;
-        return (to.hasManyErrors() || (running && TargetComparison.staysFarWorse(to.verdict(), from.verdict())))
-                && !from.hasManyErrors()
-                && !from.verdict().state().fails();
+        return !from.hasManyErrors()
+                && !from.verdict().state().fails()
+                && (to.hasManyErrors() || to.situation().targetStates().farWorse(to.verdict(), from.verdict()));
     }
 
     /** If a rule keeps users off a target, a drain is held instead of sending them to the origin or to a doubtful edge. */

@@ -199,14 +199,10 @@ public record RemovedCdns(Situation situation, CapacityLimits limits, BiConsumer
 
     /** Whether users are probably better off on the removed CDN. */
     private static boolean unfit(Target to) {
-        // After a failover, a lower threshold applies: lasting errors fall below the usual one by chance.
-        boolean faultGoesOn = to.state().out().isPresent()
-                && to.failsPartly()
-                && to.verdict().evidence().window().ratio() >= TargetComparison.LARGE;
         return to.unhealthy()
                 || to.mayStillFail()
                 || to.hasManyErrors()
-                || faultGoesOn
+                || to.situation().targetStates().errorsSince(to.verdict()).isPresent()
                 || (to.drained() && !to.lastResort());
     }
 

@@ -6,23 +6,19 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
-/**
- * What is remembered of a CDN in a region: its state, its relapses, how warm its cache is, and whether it is slow or fails.
- *
- * @param failingSince when its present fault began, whether users have left or not; empty once it is usable without many errors.
- *     Verdicts do not say that: they begin anew when a controller starts
- */
+/** What is remembered of a CDN in a region: its state, its relapses, how warm its cache is, whether it is slow, and its faults. */
 public record StateWithRelapses(
-        TargetState state,
-        TargetState.Relapses relapses,
-        Cache cache,
-        Optional<Slowness> slowness,
-        Optional<Instant> failingSince) {
+        TargetState state, TargetState.Relapses relapses, Cache cache, Optional<Slowness> slowness, Faults faults) {
     public static final StateWithRelapses IN = new StateWithRelapses(new TargetState.In(), TargetState.Relapses.NONE);
 
     /** With a warm cache, and not slow. */
     public StateWithRelapses(TargetState state, TargetState.Relapses relapses) {
-        this(state, relapses, Cache.WARM, Optional.empty(), state.out().flatMap(TargetState.Out::impliedFault));
+        this(
+                state,
+                relapses,
+                Cache.WARM,
+                Optional.empty(),
+                Faults.down(state.out().flatMap(TargetState.Out::impliedFault)));
     }
 
     /**
@@ -88,23 +84,23 @@ public record StateWithRelapses(
     }
 
     public StateWithRelapses with(TargetState next) {
-        return new StateWithRelapses(next, relapses, cache, slowness, failingSince);
+        return new StateWithRelapses(next, relapses, cache, slowness, faults);
     }
 
     StateWithRelapses with(TargetState.Relapses next) {
-        return new StateWithRelapses(state, next, cache, slowness, failingSince);
+        return new StateWithRelapses(state, next, cache, slowness, faults);
     }
 
     public StateWithRelapses with(Cache next) {
-        return new StateWithRelapses(state, relapses, next, slowness, failingSince);
+        return new StateWithRelapses(state, relapses, next, slowness, faults);
     }
 
     StateWithRelapses withSlowness(Optional<Slowness> next) {
-        return next.equals(slowness) ? this : new StateWithRelapses(state, relapses, cache, next, failingSince);
+        return next.equals(slowness) ? this : new StateWithRelapses(state, relapses, cache, next, faults);
     }
 
-    public StateWithRelapses withFailingSince(Optional<Instant> next) {
-        return next.equals(failingSince) ? this : new StateWithRelapses(state, relapses, cache, slowness, next);
+    public StateWithRelapses with(Faults next) {
+        return next.equals(faults) ? this : new StateWithRelapses(state, relapses, cache, slowness, next);
     }
 
     /** Corrects times that are later than {@code now}, because the clock was ahead when they were noted. */
@@ -118,7 +114,7 @@ public record StateWithRelapses(
                 relapses.upTo(now),
                 cache.upTo(now),
                 slowness.map(slow -> slow.upTo(now)),
-                failingSince.map(since -> ClockSkewGuard.happened(since, now)));
+                faults.upTo(now));
         return past.equals(this) ? this : past;
     }
 }

@@ -75,6 +75,9 @@ public final class TargetComparison {
     /** Stricter than {@link #OVER}, because a drain or pin that is written by mistake keeps users on the failing target. */
     private static final double CERTAINLY_OVER = 0.0001;
 
+    /** Probability, per window, of taking many errors for few. */
+    private static final double FEWER_ALPHA = 0.001;
+
     /** With the default interval, this brings enough probes to compare two edges with errors. */
     private static final Duration ORIGIN_WAITS_MAX = Duration.ofMinutes(1);
 
@@ -90,6 +93,19 @@ public final class TargetComparison {
     public static boolean clearlyBetter(Verdict from, Verdict to) {
         return to.proof().covers(from.target().cdn())
                 && ((looksBetter(from, to) && !mayBeUnluckyRun(from, to)) || servesWhatFails(from, to));
+    }
+
+    /** The numbers with which {@link #clearlyBetter} was false for a proven target. If its latest probes pass, the earlier ones decided. */
+    static String whyNotClearlyBetter(Verdict from, Verdict to) {
+        Evidence left = from.evidence();
+        Evidence taken = to.evidence();
+        String latest = taken.last() + " latest probes failed there, " + left.last() + " at "
+                + from.target().cdn();
+        return halfAsOften(left.last(), taken.last())
+                        && taken.window().failed() > taken.last().failed()
+                ? latest + ", but " + taken.window() + " recent ones there, and " + left.window() + " at "
+                        + from.target().cdn()
+                : latest;
     }
 
     /**
@@ -407,35 +423,32 @@ public final class TargetComparison {
     }
 
     /** Whether a working target has so many errors that nearly all of its users would leave for the other one. */
-    public static boolean farWorse(Verdict target, Verdict other) {
+    static boolean farWorse(Verdict target, Verdict other) {
         return target.state().usable() && other.state().usable() && large(target, other) && !faultOver(target);
     }
 
-    /**
-     * Like {@link #farWorse}, but steady enough to be asked in every round. It also uses the whole window, because the other periods
-     * restart after a run of errors.
-     */
-    static boolean staysFarWorse(Verdict target, Verdict other) {
-        return staysWorseBy(LARGE, target, other);
+    /** Whether a fifth of the requests have failed for minutes, in several networks. */
+    static boolean manyErrorsLast(Verdict target) {
+        return target.state() != Verdict.State.UNKNOWN
+                && intermittentForMinutes(target)
+                && !inOneNetwork(target.evidence());
     }
 
-    /** @param difference of the failure ratios in the window that suffices */
-    private static boolean staysWorseBy(double difference, Verdict target, Verdict other) {
-        Evidence own = target.evidence();
-        ProbeCounts window = own.window();
-        boolean inWindow = window.ratio() - other.evidence().window().ratio() >= difference && !inOneNetwork(own);
-        return (inWindow || large(target, other)) && !certainlyOver(own, Math.max(LARGE, window.ratio()));
+    /** Whether such errors have certainly ended, have become fewer, or are left in one network only. */
+    static boolean manyErrorsEnded(Verdict target) {
+        Evidence evidence = target.evidence();
+        ProbeCounts window = evidence.window();
+        ProbeCounts others = evidence.failingNetworks().size() == 1
+                ? window.minus(evidence.failingNetworks().firstEntry().getValue())
+                : window;
+        // A run of passed probes is tested in every round, so half of the ratio must make it unlikely.
+        return others.tailBelow(LARGE) < FEWER_ALPHA || certainlyOver(evidence, Math.max(LARGE, window.ratio() * HALF));
     }
 
-    /**
-     * Whether a DEGRADED target may be far worse than a healthy one. By chance, a window may show only half of its errors. After a restart,
-     * too few probes are known to rule that out.
-     */
-    public static boolean mayBeFarWorse(Verdict target, Verdict other) {
-        return target.state() == Verdict.State.DEGRADED
-                && !target.slowOnly()
-                && other.state() == Verdict.State.HEALTHY
-                && (target.evidence().window().probes() < LOOKS_MIN || staysWorseBy(LARGE * HALF, target, other));
+    /** Whether a target had few errors in the whole window, or at most half as many as one with many errors. */
+    static boolean hasFarFewerErrors(Verdict target, Verdict failing) {
+        ProbeCounts window = target.evidence().window();
+        return window.ratio() < FEW || halfAsOften(failing.evidence().window(), window);
     }
 
     private static boolean inOneNetwork(Evidence evidence) {

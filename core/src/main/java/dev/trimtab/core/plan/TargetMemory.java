@@ -44,7 +44,7 @@ public final class TargetMemory {
         TreeMap<TargetStates.Key, StateWithRelapses> changed = new TreeMap<>();
         for (Target target : situation.allTargets()) {
             StateWithRelapses next = withSlowness(target, memory.withCache(target, memory.next(target)))
-                    .withFailingSince(failingSince(target));
+                    .with(memory.faults(target));
             if (!next.equals(situation.targetStates().byRegionAndCdn().get(target.key()))) {
                 changed.put(target.key(), next);
             }
@@ -88,14 +88,10 @@ public final class TargetMemory {
         return next.withSlowness(next.state() instanceof TargetState.In ? Optional.empty() : Slowness.of(target));
     }
 
-    /** Neither a gap in the reports nor a usable verdict with many errors ends a fault. */
-    private static Optional<Instant> failingSince(Target target) {
-        Optional<Instant> known = target.remembered().failingSince();
-        if (target.hiddenByGate() || (target.usable() && (known.isEmpty() || !target.hasManyErrors()))) {
-            return Optional.empty();
-        }
-        Verdict verdict = target.verdict();
-        return known.isEmpty() && verdict.state().fails() ? Optional.of(verdict.since()) : known;
+    private Faults faults(Target target) {
+        return target.hiddenByGate()
+                ? Faults.NONE
+                : target.remembered().faults().after(target.verdict(), now);
     }
 
     private StateWithRelapses next(Target target) {
@@ -197,7 +193,12 @@ public final class TargetMemory {
 
     /** Whether it has worked since users left, and is completely down now. With intermittent errors, it may have worked by chance. */
     private static boolean downAgain(Target target, TargetState.Out out) {
-        return target.remembered().failingSince().filter(out.since()::isBefore).isPresent() && target.servesNothing();
+        return target.remembered()
+                        .faults()
+                        .downSince()
+                        .filter(out.since()::isBefore)
+                        .isPresent()
+                && target.servesNothing();
     }
 
     /** Users have left it, or would not be sent to it, because it fails. */
@@ -340,7 +341,7 @@ public final class TargetMemory {
                             ? remembered
                                     .with(new TargetState.Out(
                                             now, name.failback().holdDown(), Optional.empty()))
-                                    .withFailingSince(remembered.failingSince().or(() -> Optional.of(now)))
+                                    .with(remembered.faults().downAtLatest(now))
                             : remembered.with(new TargetState.Returning(share, now, now));
                     targetStates.put(new TargetStates.Key(region, target.cdn()), next);
                 }

@@ -105,6 +105,26 @@ public record TargetStates(SortedMap<Key, StateWithRelapses> byRegionAndCdn) {
         return verdict.state() == Verdict.State.UNKNOWN && failingSince(verdict).isPresent();
     }
 
+    /** Since when a fifth of a target's requests have failed; empty if they have not, or that is over. */
+    public Optional<Instant> errorsSince(Verdict verdict) {
+        return of(verdict.region(), verdict.target().cdn())
+                .faults()
+                .remainingAfter(verdict)
+                .errorsSince();
+    }
+
+    /**
+     * Like {@link TargetComparison#farWorse}, but steady: once errors have lasted, lucky probes, restarts and missing reports do not
+     * change the answer.
+     */
+    public boolean farWorse(Verdict target, Verdict other) {
+        return TargetComparison.farWorse(target, other)
+                || (errorsSince(target).isPresent()
+                        && !other.state().fails()
+                        && !mayStillFail(other)
+                        && TargetComparison.hasFarFewerErrors(other, target));
+    }
+
     /**
      * When the present fault of a target began; empty if it has none. While it has many errors, a DEGRADED or HEALTHY verdict
      * does not end the fault.
@@ -117,6 +137,6 @@ public record TargetStates(SortedMap<Key, StateWithRelapses> byRegionAndCdn) {
         Optional<Instant> seen = verdict.state() == Verdict.State.UNKNOWN
                 ? Optional.of(verdict.sameUseSince()).filter(any -> verdict.lostWhileFailing())
                 : Optional.of(verdict.since());
-        return of(verdict.region(), verdict.target().cdn()).failingSince().or(() -> seen);
+        return of(verdict.region(), verdict.target().cdn()).faults().downSince().or(() -> seen);
     }
 }

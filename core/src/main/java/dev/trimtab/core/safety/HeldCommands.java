@@ -12,7 +12,9 @@ import dev.trimtab.core.plan.PlanReasons;
 import dev.trimtab.core.plan.Planner;
 import dev.trimtab.core.plan.Situation;
 import dev.trimtab.core.plan.TargetComparison;
+import dev.trimtab.core.plan.TargetStates;
 import dev.trimtab.core.safety.Decision.Disposition;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -170,11 +172,16 @@ final class HeldCommands {
                 && verdict.since().isAfter(pin.claim().since())) {
             return Optional.of("has failed and has no verdict now");
         }
-        if (situation.targetStates().failedBefore(verdict, pin)) {
+        TargetStates states = situation.targetStates();
+        Optional<Instant> errors = states.errorsSince(verdict);
+        if (states.failedBefore(verdict, pin)) {
             return Optional.empty();
         }
-        return verdict.state().fails()
-                ? Optional.of("has failed after the pin was set")
-                : Optional.of("has many errors now").filter(any -> TargetComparison.hasManyErrors(verdict));
+        if (verdict.state().fails()) {
+            return Optional.of("has failed after the pin was set");
+        }
+        boolean manyErrors = TargetComparison.hasManyErrors(verdict)
+                || errors.filter(pin.claim().since()::isBefore).isPresent();
+        return Optional.of("has many errors now").filter(any -> manyErrors);
     }
 }

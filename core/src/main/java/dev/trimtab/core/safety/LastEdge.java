@@ -85,9 +85,7 @@ public final class LastEdge {
                     && (situation.targetStates().failedBefore(verdict, drain)
                             || (situation.failsWhereKnown(region, cdn)
                                     && !situation.failsWhereKnown(region, drain.cdn()))
-                            || (others.contains(cdn)
-                                    && (TargetComparison.farWorse(verdict, own)
-                                            || notRecovered(verdict, own, situation))));
+                            || (others.contains(cdn) && situation.targetStates().farWorse(verdict, own)));
         };
         if (failed.test(drain.cdn())
                 || others.stream()
@@ -135,19 +133,8 @@ public final class LastEdge {
         if (situation.targetStates().mayStillFail(verdict)) {
             return Optional.of(" has not been seen to work since it failed");
         }
-        if (TargetComparison.hasManyErrors(verdict) || TargetComparison.farWorse(verdict, drained)) {
-            return Optional.of(" has many errors");
-        }
-        return Optional.of(" has not recovered since users left it")
-                .filter(any -> notRecovered(verdict, drained, situation));
-    }
-
-    /** Whether users left an edge because of a fault that goes on. Less proof is then needed that it is far worse than the drained one. */
-    private static boolean notRecovered(Verdict edge, Verdict drained, Situation situation) {
-        TargetState state =
-                situation.targetStates().of(edge.region(), edge.target().cdn()).state();
-        return state instanceof TargetState.Away away
-                && away.cleanSince().isEmpty()
-                && TargetComparison.mayBeFarWorse(edge, drained);
+        return Optional.of(" has many errors")
+                .filter(any -> TargetComparison.hasManyErrors(verdict)
+                        || situation.targetStates().farWorse(verdict, drained));
     }
 }

@@ -170,8 +170,9 @@ public record NameView(
     /** See {@link TargetComparison#keepsFailing}. Missing reports do not end a fault. */
     public boolean keepsFailing(RegionId region, CdnId cdn) {
         return verdict(region, cdn)
-                .filter(verdict ->
-                        TargetComparison.keepsFailing(verdict) || targetStates().mayStillFail(verdict))
+                .filter(verdict -> TargetComparison.keepsFailing(verdict)
+                        || targetStates().errorsSince(verdict).isPresent()
+                        || targetStates().mayStillFail(verdict))
                 .isPresent();
     }
 }

@@ -347,7 +347,7 @@ class DrainsTest {
                 edge b weight=50
                 origin o
                 1m fail b 100% *
-                3m fail b 25% *
+                3m fail b 10% *
                 15m silent default-0,default-1
                 18m drain d a * until 50m
                 end 19m

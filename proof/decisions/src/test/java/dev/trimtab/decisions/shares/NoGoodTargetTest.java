@@ -205,7 +205,7 @@ class NoGoodTargetTest {
                 edge a weight=50
                 edge b weight=50
                 1m fail b 28%% *
-                18m fail b %d%% *
+                17m fail b %d%% *
                 20m drain d a * until 50m
                 seed 1
                 end 21m
