@@ -46,7 +46,7 @@ record Failovers(Situation situation, RegionId region, Planner.Refused refused) 
         Ranking to = destinations()
                 .ranked(
                         other -> (mostlyWorks(other) && edgesAwaited(other).isEmpty())
-                                || (betterThanNothing(other)
+                                || (other.servesHalfOfPages()
                                         && mostPass(other.verdict().evidence().present())),
                         other -> other.in()
                                 || other.is(Verdict.State.ORIGIN_FAULT)
@@ -135,14 +135,6 @@ record Failovers(Situation situation, RegionId region, Planner.Refused refused) 
         return probes.tailBelow(HALF) < MOSTLY_ALPHA;
     }
 
-    /**
-     * Whether an UNHEALTHY edge may take users who get no page at all. Another target must work, even if it is full or drained:
-     * otherwise our own probes are suspect, and {@code BrokenRequests} decides.
-     */
-    private boolean betterThanNothing(Target edge) {
-        return edge.servesHalfOfPages() && targets().anyMatch(Target::usable);
-    }
-
     private Optional<Departure> failover(Target from) {
         Verdict failing = from.verdict();
         String keeps = from.keeps(from.heldBp());
@@ -156,7 +148,7 @@ record Failovers(Situation situation, RegionId region, Planner.Refused refused) 
                 || targets().anyMatch(page -> sorryPageDue(page, failing));
         Guard guard = whileFaultMayEnd(from)
                 .and(to -> reportedWorse(from, to))
-                .and(inOrder.unless(to -> lasting && betterThanNothing(to)))
+                .and(inOrder.unless(to -> lasting && to.servesHalfOfPages()))
                 .and(to -> Guard.when(toEdge && !to.usable(), () -> "a working edge comes before " + to));
         Optional<Departure> departure =
                 guarded(from, guard, keeps, to -> !to.verdict().state().fails());
@@ -214,8 +206,7 @@ record Failovers(Situation situation, RegionId region, Planner.Refused refused) 
         CdnId from = failing.target().cdn();
         return Optional.of(
                 other.proof().covers(from)
-                        ? to + " is not clearly better (" + other.evidence().last() + " latest probes failed there, "
-                                + failing.evidence().last() + " at " + from + ")"
+                        ? to + " is not clearly better (" + TargetComparison.whyNotClearlyBetter(failing, other) + ")"
                         : to + " is not proven to work (" + other.proof().sentence(to.cdn(), from) + ")");
     }
 

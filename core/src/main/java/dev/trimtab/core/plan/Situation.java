@@ -509,6 +509,11 @@ public record Situation(
         return target(region, cdn).failsWhereKnown();
     }
 
+    /** See {@link Target#servesHalfOfPages}. */
+    public boolean servesHalfOfPages(RegionId region, CdnId cdn) {
+        return target(region, cdn).servesHalfOfPages();
+    }
+
     /** See {@link Target#onlyEdgeLeft}. */
     public boolean usersOnOnlyEdgeLeft(RegionId region) {
         return probed(region).anyMatch(edge -> edge.heldBp() > 0 && edge.onlyEdgeLeft());

@@ -9,6 +9,7 @@ import dev.trimtab.core.plan.CapacityLimits;
 import dev.trimtab.core.plan.Move;
 import dev.trimtab.core.plan.Plan;
 import dev.trimtab.core.plan.RemovedCdns;
+import dev.trimtab.core.plan.TargetStates;
 import dev.trimtab.core.spec.CdnKind;
 import dev.trimtab.core.spec.NameSpec;
 import dev.trimtab.core.spec.Spec;
@@ -48,8 +49,8 @@ public final class TargetRules {
      */
     static final SafetyRule ALL_TARGETS_RED = new SafetyRule(
             "all-targets-red",
-            "any change while every target of the name fails in every region, except a move to a sorry page: the"
-                    + " origin or our own probes are suspect",
+            "changes while all targets fail in every region, except to a sorry page or an edge serving half the pages:"
+                    + " the origin or the probes are suspect",
             "one healthy target",
             TargetRules::allTargetsRed);
 
@@ -131,7 +132,7 @@ public final class TargetRules {
     private static RuleResult allTargetsRed(SafetyReview.Input input) {
         long targets =
                 input.name().targets().size() - input.targets(CdnKind.STATIC).count();
-        if (allTargetsFail(input.spec(), input.name(), input.verdicts()) && !onlyToSorryPage(input)) {
+        if (allTargetsFail(input.spec(), input.name(), input.verdicts()) && !onlyToLastResorts(input)) {
             String gates = input.situation().gates().entrySet().stream()
                     .filter(gate -> !gate.getValue().passable()
                             && input.name().target(gate.getKey()).isPresent())
@@ -177,13 +178,22 @@ public final class TargetRules {
         return true;
     }
 
-    /** Whether only a sorry page gains users. It works even while all targets fail. */
-    private static boolean onlyToSorryPage(SafetyReview.Input input) {
-        List<CdnId> gaining = input.name().targets().stream()
-                .map(TargetSpec::cdn)
-                .filter(input::gains)
+    /**
+     * Whether only sorry pages gain users, or edges that serve half of the pages, in a failover. These show that neither the origin nor
+     * the probes are broken.
+     */
+    private static boolean onlyToLastResorts(SafetyReview.Input input) {
+        List<TargetStates.Key> gaining = input.wanted().shares().entrySet().stream()
+                .flatMap(region ->
+                        region.getValue().bp().keySet().stream().map(cdn -> new TargetStates.Key(region.getKey(), cdn)))
+                .filter(to -> input.name().target(to.cdn()).isPresent()
+                        && input.wanted().in(to.region()).of(to.cdn()) > input.before(to.region(), to.cdn()))
                 .toList();
-        return !gaining.isEmpty() && input.targets(CdnKind.STATIC).toList().containsAll(gaining);
+        return !gaining.isEmpty()
+                && gaining.stream()
+                        .allMatch(to -> input.spec().cdn(to.cdn()).kind() == CdnKind.STATIC
+                                || (input.move() == Move.ESCAPE
+                                        && input.situation().servesHalfOfPages(to.region(), to.cdn())));
     }
 
     private static RuleResult quorum(SafetyReview.Input input) {

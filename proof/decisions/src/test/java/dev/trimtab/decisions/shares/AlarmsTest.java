@@ -512,4 +512,19 @@ class AlarmsTest {
                 .hasSize(2)
                 .allMatch(alarm -> alarm.sentence().contains("since 10:01:00"));
     }
+
+    @Test
+    void a_reason_names_the_earlier_errors_of_a_cdn_whose_latest_probes_pass() {
+        assertThat(run("""
+                edge a weight=50
+                edge b weight=50
+                1m fail a 45% *
+                1m fail b 45% *
+                end 1h
+                """).why())
+                .filteredOn(
+                        reason -> reason.text().contains("is not clearly better (0 of 6 latest probes failed there"))
+                .isNotEmpty()
+                .allSatisfy(reason -> assertThat(reason.text()).contains("recent ones there"));
+    }
 }

@@ -1,6 +1,7 @@
 package dev.trimtab.decisions.shares;
 
 import static dev.trimtab.decisions.shares.Runs.allShares;
+import static dev.trimtab.decisions.shares.Runs.lastShares;
 import static dev.trimtab.decisions.shares.Runs.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -225,5 +226,22 @@ class NoGoodTargetTest {
                 seed 3
                 end 18m
                 """)).containsExactly(Map.of("a", 10_000), Map.of("o", 10_000));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"de, 14m, a", "de, 16m, b", "*, 30m, a"})
+    void users_leave_a_long_dead_cdn_for_one_that_serves_half_of_the_pages_although_no_target_works(
+            String where, String end, String cdn) {
+        assertThat(lastShares("""
+                settings default scheduled=true
+                region default 50%%
+                region de 50%%
+                provider dns1 rfc2136
+                edge a weight=50
+                edge b weight=50
+                1m fail b 100%% %s
+                10m fail a 100%% *
+                end %s
+                """.formatted(where, end))).containsOnlyKeys(cdn);
     }
 }
