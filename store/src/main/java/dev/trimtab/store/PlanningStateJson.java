@@ -7,8 +7,8 @@ import dev.trimtab.core.name.ProviderId;
 import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.name.Shares;
 import dev.trimtab.core.name.SteeredName;
-import dev.trimtab.core.plan.Faults;
 import dev.trimtab.core.plan.Move;
+import dev.trimtab.core.plan.OngoingFaults;
 import dev.trimtab.core.plan.Plan;
 import dev.trimtab.core.plan.Slowness;
 import dev.trimtab.core.plan.StateWithRelapses;
@@ -115,7 +115,7 @@ final class PlanningStateJson {
             @JsonProperty("downSince") Optional<Instant> downSince,
             @JsonProperty("errorsSince") Optional<Instant> errorsSince) {
         static StoredFaults of(StateWithRelapses place) {
-            Faults faults = place.faults();
+            OngoingFaults faults = place.faults();
             return new StoredFaults(
                     faults.downSince().filter(any -> place.state().out().isEmpty()), faults.errorsSince());
         }
@@ -158,7 +158,7 @@ final class PlanningStateJson {
             node.setAll(JSON.write(StoredCache.of(place.cache())));
         }
         place.slowness().ifPresent(slow -> node.setAll(JSON.write(slow)));
-        if (!place.faults().equals(Faults.NONE)) {
+        if (!place.faults().equals(OngoingFaults.NONE)) {
             node.setAll(JSON.write(StoredFaults.of(place)));
         }
         node.put("standing", place.state().word());
@@ -243,13 +243,13 @@ final class PlanningStateJson {
         };
     }
 
-    private static Faults faults(TargetState state, ObjectNode place) {
+    private static OngoingFaults faults(TargetState state, ObjectNode place) {
         StoredFaults stored = JSON.read(place, StoredFaults.class);
         boolean knownStanding = state.word().equals(text(place, "standing"));
         Optional<Instant> down = state.out()
                 .map(out -> knownStanding ? JSON.read(place, Failed.class).downSince() : out.impliedFault())
                 .orElse(stored.downSince);
-        return new Faults(down, stored.errorsSince);
+        return new OngoingFaults(down, stored.errorsSince);
     }
 
     /**

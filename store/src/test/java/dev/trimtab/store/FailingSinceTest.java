@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.name.SteeredName;
-import dev.trimtab.core.plan.Faults;
+import dev.trimtab.core.plan.OngoingFaults;
 import dev.trimtab.core.plan.StateWithRelapses;
 import dev.trimtab.core.plan.TargetState;
 import dev.trimtab.core.plan.TargetStates;
@@ -67,8 +67,9 @@ class FailingSinceTest {
     }
 
     private static Memory memory(TargetState state, Optional<Instant> failingSince) {
-        StateWithRelapses place =
-                StateWithRelapses.IN.with(state).with(new Faults(failingSince, Optional.of(LEFT.plusSeconds(5))));
+        StateWithRelapses place = StateWithRelapses.IN
+                .with(state)
+                .with(new OngoingFaults(failingSince, Optional.of(LEFT.plusSeconds(5))));
         return new Memory(Optional.empty(), new TargetStates(new TreeMap<>(Map.of(KEY, place))), List.of());
     }
 }

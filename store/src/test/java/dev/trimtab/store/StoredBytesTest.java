@@ -11,7 +11,7 @@ import dev.trimtab.core.name.ProviderId;
 import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.name.Shares;
 import dev.trimtab.core.name.SteeredName;
-import dev.trimtab.core.plan.Faults;
+import dev.trimtab.core.plan.OngoingFaults;
 import dev.trimtab.core.plan.Slowness;
 import dev.trimtab.core.plan.StateWithRelapses;
 import dev.trimtab.core.plan.TargetState;
@@ -87,7 +87,7 @@ class StoredBytesTest {
         }
         row(stalled(Optional.of(NOW)), PlanningStateJson::json, json -> PlanningStateJson.read(WWW, json));
         row(
-                only(StateWithRelapses.IN.with(new Faults(Optional.of(NOW), Optional.of(NOW.plusSeconds(180))))),
+                only(StateWithRelapses.IN.with(new OngoingFaults(Optional.of(NOW), Optional.of(NOW.plusSeconds(180))))),
                 PlanningStateJson::json,
                 json -> PlanningStateJson.read(WWW, json));
         try (InputStream stored = Objects.requireNonNull(getClass().getResourceAsStream("/stored-rows.jsonl"))) {
@@ -182,13 +182,13 @@ class StoredBytesTest {
                         TargetState.Relapses.NONE,
                         StateWithRelapses.Cache.WARM,
                         Optional.of(new Slowness(400, 4.5, NOW)),
-                        Faults.NONE)));
+                        OngoingFaults.NONE)));
     }
 
     private static Memory out(Optional<Instant> failingSince) {
         return only(StateWithRelapses.IN
                 .with(new TargetState.Out(NOW, Duration.ofMinutes(20), Optional.empty()))
-                .with(Faults.down(failingSince)));
+                .with(OngoingFaults.down(failingSince)));
     }
 
     private static Memory stalled(Optional<Instant> since) {

@@ -4,6 +4,7 @@ import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.ClockSkewGuard;
 import dev.trimtab.core.name.ImmutableMaps;
 import dev.trimtab.core.name.RegionId;
+import dev.trimtab.core.name.Shares;
 import dev.trimtab.core.name.TargetId;
 import dev.trimtab.core.spec.NameSpec;
 import dev.trimtab.core.spec.Spec;
@@ -14,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
@@ -76,7 +78,7 @@ public final class NameHealth {
     /**
      * Evaluates the name with this snapshot. {@link Voters} says which agents count in a region.
      *
-     * @param hasUsers whether DNS may send users to a target; only {@link BrokenRequests} asks
+     * @param hasUsers whether DNS may send users to a target
      */
     public NameHealth next(
             Spec spec,
@@ -101,7 +103,12 @@ public final class NameHealth {
                     .toList();
             SortedMap<CdnId, Verdict> before = verdicts.getOrDefault(region, Collections.emptySortedMap());
             List<TargetEvaluation> evaluations = voting.size() > own.size()
-                    ? ownOrAll(evaluateAll.apply(own), evaluateAll.apply(voting), before)
+                    ? ownOrAll(
+                            evaluateAll.apply(own),
+                            evaluateAll.apply(voting),
+                            before,
+                            cdn -> hasUsers.test(region, cdn) && spec.cdn(cdn).usableShareBp() == Shares.WHOLE,
+                            OwnAndAllAgents.partOfOwnUsers(spec, regions))
                     : evaluateAll.apply(own);
             TreeMap<CdnId, Baseline> learned = new TreeMap<>();
             for (TargetEvaluation evaluation : evaluations) {
@@ -130,9 +137,17 @@ public final class NameHealth {
     }
 
     private static List<TargetEvaluation> ownOrAll(
-            List<TargetEvaluation> own, List<TargetEvaluation> all, SortedMap<CdnId, Verdict> before) {
+            List<TargetEvaluation> own,
+            List<TargetEvaluation> all,
+            SortedMap<CdnId, Verdict> before,
+            Predicate<CdnId> inUseWithoutLimit,
+            OptionalDouble ownUsers) {
         List<OwnAndAllAgents> targets = IntStream.range(0, own.size())
-                .mapToObj(i -> new OwnAndAllAgents(own.get(i), all.get(i)))
+                .mapToObj(i -> new OwnAndAllAgents(
+                        own.get(i),
+                        all.get(i),
+                        all.get(i).edge() || inUseWithoutLimit.test(all.get(i).cdn()),
+                        ownUsers))
                 .toList();
         return targets.stream()
                 .map(target -> target.deciding(targets, before.get(target.own().cdn())))

@@ -1,15 +1,31 @@
 package dev.trimtab.core.health;
 
+import dev.trimtab.core.name.RegionId;
+import dev.trimtab.core.spec.Spec;
 import java.util.List;
+import java.util.OptionalDouble;
 import org.jspecify.annotations.Nullable;
 
 /**
  * One target in {@code default}, evaluated by that region's own agents, and together with those of regions that are not steered.
  *
  * <p>The others can complete a quorum or show an outage. Otherwise the own agents decide, because most users may be near them. Many
- * errors of the others count only beside an edge, or an origin for all users, that fails far less: without one, the target may be the best there is.
+ * errors of the others count only beside an alternative that fails far less: without one, the target may be the best there is.
+ *
+ * @param alternative whether it is an edge, or an origin that has users and no limit on its share
+ * @param ownUsers see {@link #partOfOwnUsers}
  */
-record OwnAndAllAgents(TargetEvaluation own, TargetEvaluation all) {
+record OwnAndAllAgents(TargetEvaluation own, TargetEvaluation all, boolean alternative, OptionalDouble ownUsers) {
+    /** Of all who get the answer of {@code default}, the part that is in that region itself; empty when that is not configured. */
+    static OptionalDouble partOfOwnUsers(Spec spec, List<RegionId> steered) {
+        double near = spec.usersBp(RegionId.DEFAULT);
+        int others = spec.regions().keySet().stream()
+                .filter(region -> !steered.contains(region))
+                .mapToInt(spec::usersBp)
+                .sum();
+        return near > 0 && others > 0 ? OptionalDouble.of(near / (near + others)) : OptionalDouble.empty();
+    }
+
     /**
      * The evaluation that decides.
      *
@@ -21,14 +37,17 @@ record OwnAndAllAgents(TargetEvaluation own, TargetEvaluation all) {
     }
 
     private boolean othersCount(List<OwnAndAllAgents> targets, @Nullable Verdict last) {
+        List<OwnAndAllAgents> usable = targets.stream()
+                .filter(other -> other.alternative && other.all.state().usable())
+                .toList();
         if (partialFaultContinues(last)) {
-            return targets.stream().anyMatch(other -> other.alternative() && other.windowRatio() < windowRatio());
+            return usable.stream().anyMatch(other -> other.windowRatio() < windowRatio());
         }
         if (all.downInHalfOfNetworks()) {
-            return targets.stream().anyMatch(other -> other.replaces(this));
+            return usable.stream().anyMatch(other -> other.replaces(this));
         }
         return partialFaultBegins()
-                && targets.stream()
+                && usable.stream()
                         .anyMatch(other -> other.replaces(this)
                                 && other.own.evidence().window().failed() == 0);
     }
@@ -41,7 +60,7 @@ record OwnAndAllAgents(TargetEvaluation own, TargetEvaluation all) {
                 && all.evidence().present().ratio() > Math.max(TargetEvaluation.BROWNOUT_RATIO_MAX, 2 * ownRatio);
     }
 
-    /** Once the others' votes have counted, they do while the fault lasts and another target fails less. Otherwise chance would change the verdict. */
+    /** Once the others' votes have counted, they do while the fault lasts and an alternative fails less. Otherwise chance would change the verdict. */
     private boolean partialFaultContinues(@Nullable Verdict last) {
         return last != null
                 && last.state() == Verdict.State.DEGRADED
@@ -52,15 +71,18 @@ record OwnAndAllAgents(TargetEvaluation own, TargetEvaluation all) {
 
     /** Whether it has at most a brownout, and fails less than half as often as another target. */
     private boolean replaces(OwnAndAllAgents failing) {
-        return alternative()
-                && windowRatio() < Math.min(TargetEvaluation.BROWNOUT_RATIO_MAX, failing.windowRatio() / 2);
+        return windowRatio() < Math.min(TargetEvaluation.BROWNOUT_RATIO_MAX, failing.windowRatio() / 2);
     }
 
-    private boolean alternative() {
-        return all.state().usable() && (all.edge() || all.originForEverybody());
-    }
-
+    /** The part of the users' requests that fail. Without their configured parts, each probe counts equally. */
     private double windowRatio() {
-        return all.evidence().window().ratio();
+        ProbeCounts near = own.evidence().window();
+        ProbeCounts everywhere = all.evidence().window();
+        double otherProbes = everywhere.probes() - near.probes();
+        if (ownUsers.isEmpty() || near.probes() == 0 || otherProbes <= 0) {
+            return everywhere.ratio();
+        }
+        double elsewhere = Math.clamp((everywhere.failed() - near.failed()) / otherProbes, 0, 1);
+        return ownUsers.getAsDouble() * near.ratio() + (1 - ownUsers.getAsDouble()) * elsewhere;
     }
 }

@@ -34,11 +34,6 @@ public record ProbeCounts(int probes, int failed) {
         return new ProbeCounts(probes + other.probes, failed + other.failed);
     }
 
-    /** Without some of these probes. */
-    public ProbeCounts minus(ProbeCounts part) {
-        return new ProbeCounts(probes - part.probes, failed - part.failed);
-    }
-
     /** False without probes. */
     public boolean allFailed() {
         return probes > 0 && failed == probes;

@@ -3,7 +3,6 @@ package dev.trimtab.core.health;
 import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.Network;
 import dev.trimtab.core.name.ProbeId;
-import dev.trimtab.core.name.Shares;
 import dev.trimtab.core.observe.CheckId;
 import dev.trimtab.core.spec.CdnKind;
 import dev.trimtab.core.spec.CdnSpec;
@@ -284,11 +283,6 @@ final class TargetEvaluation {
 
     boolean origin() {
         return cdn.kind() == CdnKind.ORIGIN;
-    }
-
-    /** Whether it is an origin without a limit on its share. */
-    boolean originForEverybody() {
-        return origin() && cdn.usableShareBp() == Shares.WHOLE;
     }
 
     /** Whether probes decide its health. Agents only connect to a sorry page, which decides nothing. */

@@ -60,7 +60,7 @@ record Drains(Situation situation, RegionId region, Planner.Refused refused) imp
     private static boolean bringsManyErrors(Target from, Target to) {
         return !from.hasManyErrors()
                 && !from.verdict().state().fails()
-                && (to.hasManyErrors() || to.situation().targetStates().farWorse(to.verdict(), from.verdict()));
+                && (to.hasManyErrors() || to.situation().targetStates().staysFarWorse(to.verdict(), from.verdict()));
     }
 
     /** If a rule keeps users off a target, a drain is held instead of sending them to the origin or to a doubtful edge. */

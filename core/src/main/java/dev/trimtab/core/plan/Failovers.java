@@ -21,9 +21,6 @@ record Failovers(Situation situation, RegionId region, Planner.Refused refused) 
     /** For so long after an origin has recovered, edges may still answer with its errors from their caches. */
     private static final Duration ERRORS_CACHED = Duration.ofMinutes(1);
 
-    /** During a partial fault, fewer probes may all fail by chance. */
-    private static final int OUTAGE_PROBES_MIN = 18;
-
     /** Users leave a sorry page only for a target that answers most requests. */
     private static final double HALF = 0.5;
 
@@ -318,12 +315,19 @@ record Failovers(Situation situation, RegionId region, Planner.Refused refused) 
         return outageBegan(failing).plus(page.spec().sorryAfter());
     }
 
-    /** Verdicts begin anew after a restart or a time without a quorum. The outage does not, unless a probe has passed. */
+    /**
+     * Verdicts begin anew after a time without a quorum. The outage does not, unless a probe has passed. Where no users have left, the
+     * remembered fault may have been a partial one.
+     */
     private Instant outageBegan(Verdict failing) {
         Instant stored = situation.targetStates().since(failing);
         boolean continues = stored.isBefore(failing.downSince())
+                && situation
+                        .target(region, failing.target().cdn())
+                        .state()
+                        .out()
+                        .isPresent()
                 && failing.evidence().window().allFailed()
-                && failing.evidence().window().probes() >= OUTAGE_PROBES_MIN
                 && situation.probed(region).noneMatch(target -> target.is(Verdict.State.UNKNOWN));
         return continues ? stored : failing.downSince();
     }

@@ -202,8 +202,20 @@ public record RemovedCdns(Situation situation, CapacityLimits limits, BiConsumer
         return to.unhealthy()
                 || to.mayStillFail()
                 || to.hasManyErrors()
-                || to.situation().targetStates().errorsSince(to.verdict()).isPresent()
+                || aloneWithLastingErrors(to)
                 || (to.drained() && !to.lastResort());
+    }
+
+    /** Whether a target has lasting errors, and the removed CDNs had no fault when they were last probed. */
+    private static boolean aloneWithLastingErrors(Target to) {
+        Situation situation = to.situation();
+        return to.remembered().faults().errorsSince().isPresent()
+                && situation.removed(situation.published().in(to.region())).stream()
+                        .allMatch(cdn -> situation
+                                .target(to.region(), cdn)
+                                .remembered()
+                                .faults()
+                                .equals(OngoingFaults.NONE));
     }
 
     /** Such a target may count as usable only because the one that is down is worse. The failover decides whether it gets users. */

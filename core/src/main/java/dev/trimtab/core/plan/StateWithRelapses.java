@@ -8,7 +8,11 @@ import java.util.Optional;
 
 /** What is remembered of a CDN in a region: its state, its relapses, how warm its cache is, whether it is slow, and its faults. */
 public record StateWithRelapses(
-        TargetState state, TargetState.Relapses relapses, Cache cache, Optional<Slowness> slowness, Faults faults) {
+        TargetState state,
+        TargetState.Relapses relapses,
+        Cache cache,
+        Optional<Slowness> slowness,
+        OngoingFaults faults) {
     public static final StateWithRelapses IN = new StateWithRelapses(new TargetState.In(), TargetState.Relapses.NONE);
 
     /** With a warm cache, and not slow. */
@@ -18,7 +22,7 @@ public record StateWithRelapses(
                 relapses,
                 Cache.WARM,
                 Optional.empty(),
-                Faults.down(state.out().flatMap(TargetState.Out::impliedFault)));
+                OngoingFaults.down(state.out().flatMap(TargetState.Out::impliedFault)));
     }
 
     /**
@@ -99,7 +103,7 @@ public record StateWithRelapses(
         return next.equals(slowness) ? this : new StateWithRelapses(state, relapses, cache, next, faults);
     }
 
-    public StateWithRelapses with(Faults next) {
+    public StateWithRelapses with(OngoingFaults next) {
         return next.equals(faults) ? this : new StateWithRelapses(state, relapses, cache, slowness, next);
     }
 

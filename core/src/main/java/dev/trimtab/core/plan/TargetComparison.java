@@ -428,21 +428,28 @@ public final class TargetComparison {
     }
 
     /** Whether a fifth of the requests have failed for minutes, in several networks. */
-    static boolean manyErrorsLast(Verdict target) {
+    static boolean lastingErrorsBegin(Verdict target) {
         return target.state() != Verdict.State.UNKNOWN
                 && intermittentForMinutes(target)
                 && !inOneNetwork(target.evidence());
     }
 
-    /** Whether such errors have certainly ended, have become fewer, or are left in one network only. */
-    static boolean manyErrorsEnded(Verdict target) {
+    /**
+     * Whether such errors have certainly ended, have become fewer, or are left in one network only.
+     *
+     * @param age until it is half an hour, that period also has probes from before the errors
+     */
+    static boolean lastingErrorsEnded(Verdict target, Duration age) {
         Evidence evidence = target.evidence();
         ProbeCounts window = evidence.window();
-        ProbeCounts others = evidence.failingNetworks().size() == 1
-                ? window.minus(evidence.failingNetworks().firstEntry().getValue())
-                : window;
+        ProbeCounts halfHour = evidence.halfHour();
+        boolean fewer = window.tailBelow(LARGE) < FEWER_ALPHA
+                || (age.toMinutes() >= 30 && window.ratio() < LARGE && halfHour.tailBelow(LARGE) < FEWER_ALPHA);
+        // After a restart, the first few failures may all be in one network by chance.
+        boolean local = inOneNetwork(evidence) && halfHour.failed() >= LOOKS_MIN;
         // A run of passed probes is tested in every round, so half of the ratio must make it unlikely.
-        return others.tailBelow(LARGE) < FEWER_ALPHA || certainlyOver(evidence, Math.max(LARGE, window.ratio() * HALF));
+        boolean over = certainlyOver(evidence, Math.max(LARGE, window.ratio() * HALF));
+        return target.state().usable() && (fewer || local || over);
     }
 
     /** Whether a target had few errors in the whole window, or at most half as many as one with many errors. */

@@ -88,9 +88,9 @@ public final class TargetMemory {
         return next.withSlowness(next.state() instanceof TargetState.In ? Optional.empty() : Slowness.of(target));
     }
 
-    private Faults faults(Target target) {
+    private OngoingFaults faults(Target target) {
         return target.hiddenByGate()
-                ? Faults.NONE
+                ? OngoingFaults.NONE
                 : target.remembered().faults().after(target.verdict(), now);
     }
 

@@ -105,19 +105,16 @@ public record TargetStates(SortedMap<Key, StateWithRelapses> byRegionAndCdn) {
         return verdict.state() == Verdict.State.UNKNOWN && failingSince(verdict).isPresent();
     }
 
-    /** Since when a fifth of a target's requests have failed; empty if they have not, or that is over. */
+    /** See {@link OngoingFaults#errorsSince}. */
     public Optional<Instant> errorsSince(Verdict verdict) {
-        return of(verdict.region(), verdict.target().cdn())
-                .faults()
-                .remainingAfter(verdict)
-                .errorsSince();
+        return of(verdict.region(), verdict.target().cdn()).faults().errorsSince();
     }
 
     /**
      * Like {@link TargetComparison#farWorse}, but steady: once errors have lasted, lucky probes, restarts and missing reports do not
      * change the answer.
      */
-    public boolean farWorse(Verdict target, Verdict other) {
+    public boolean staysFarWorse(Verdict target, Verdict other) {
         return TargetComparison.farWorse(target, other)
                 || (errorsSince(target).isPresent()
                         && !other.state().fails()

@@ -85,7 +85,7 @@ public final class LastEdge {
                     && (situation.targetStates().failedBefore(verdict, drain)
                             || (situation.failsWhereKnown(region, cdn)
                                     && !situation.failsWhereKnown(region, drain.cdn()))
-                            || (others.contains(cdn) && situation.targetStates().farWorse(verdict, own)));
+                            || (others.contains(cdn) && situation.targetStates().staysFarWorse(verdict, own)));
         };
         if (failed.test(drain.cdn())
                 || others.stream()
@@ -135,6 +135,6 @@ public final class LastEdge {
         }
         return Optional.of(" has many errors")
                 .filter(any -> TargetComparison.hasManyErrors(verdict)
-                        || situation.targetStates().farWorse(verdict, drained));
+                        || situation.targetStates().staysFarWorse(verdict, drained));
     }
 }

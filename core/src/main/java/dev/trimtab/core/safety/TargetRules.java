@@ -132,7 +132,7 @@ public final class TargetRules {
     private static RuleResult allTargetsRed(SafetyReview.Input input) {
         long targets =
                 input.name().targets().size() - input.targets(CdnKind.STATIC).count();
-        if (allTargetsFail(input.spec(), input.name(), input.verdicts()) && !onlyToLastResorts(input)) {
+        if (allTargetsFail(input.spec(), input.name(), input.verdicts()) && !onlyToTargetsWithPages(input)) {
             String gates = input.situation().gates().entrySet().stream()
                     .filter(gate -> !gate.getValue().passable()
                             && input.name().target(gate.getKey()).isPresent())
@@ -182,7 +182,7 @@ public final class TargetRules {
      * Whether only sorry pages gain users, or edges that serve half of the pages, in a failover. These show that neither the origin nor
      * the probes are broken.
      */
-    private static boolean onlyToLastResorts(SafetyReview.Input input) {
+    private static boolean onlyToTargetsWithPages(SafetyReview.Input input) {
         List<TargetStates.Key> gaining = input.wanted().shares().entrySet().stream()
                 .flatMap(region ->
                         region.getValue().bp().keySet().stream().map(cdn -> new TargetStates.Key(region.getKey(), cdn)))

@@ -66,6 +66,19 @@ class LastingErrorsTest {
     }
 
     @Test
+    void with_few_probes_half_an_hour_shows_that_the_errors_have_become_fewer() {
+        assertThat(lastShares(
+                        "settings default interval=30\n" + B_HAS_ERRORS + "15m fail b 8% *\n30m remove a\nseed 2"))
+                .isEqualTo(ALL_ON_B);
+    }
+
+    @Test
+    void users_do_not_wait_on_a_removed_cdn_that_had_the_same_errors() {
+        assertThat(lastShares(B_HAS_ERRORS + "1m fail a 30% *\n10m remove a\nend 30m"))
+                .isEqualTo(ALL_ON_B);
+    }
+
+    @Test
     void an_operator_may_pin_a_cdn_whose_errors_are_known() {
         assertThat(lastShares(B_HAS_ERRORS + "15m pin p * b=100 until 2h\nend 16m"))
                 .isEqualTo(ALL_ON_B);

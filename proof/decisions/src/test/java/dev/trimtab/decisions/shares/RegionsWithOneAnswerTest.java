@@ -43,8 +43,25 @@ class RegionsWithOneAnswerTest {
                 .containsExactly("a", "b", "a");
     }
 
+    @Test
+    void neither_does_a_drained_origin() {
+        assertThat(answers("edge b weight=40\norigin o\n0s drain d o * until 3h\n10m fail b 85% *"))
+                .containsExactly("a", "b", "a");
+    }
+
+    @Test
+    void an_outage_in_a_small_region_counts_by_its_users() {
+        String small = A_DOWN_IN_DE.replace("default 50%", "default 90%").replace("de 50%", "de 10%");
+
+        assertThat(answersIn(small + "edge b weight=40\n10m fail b 20% *")).containsExactly("a", "b", "a");
+    }
+
     private static List<String> answers(String more) {
-        return run(A_DOWN_IN_DE + more).shares().stream()
+        return answersIn(A_DOWN_IN_DE + more);
+    }
+
+    private static List<String> answersIn(String text) {
+        return run(text).shares().stream()
                 .filter(answer -> answer.region().equals("de"))
                 .map(answer -> String.join(" ", answer.bp().keySet()))
                 .toList();
