@@ -140,12 +140,9 @@ record Failovers(Situation situation, RegionId region, Planner.Refused refused) 
         Guard inOrder = helps.and(afterAwaitedEdge(failing, hoped.all().toList()));
         // With one answer, all users go to an edge even if it is too small, see DepartureSteps.overloaded.
         boolean toEdge = situation.oneAnswer() && hoped.all().anyMatch(to -> to.edge() && inOrder.allows(to));
-        // Not earlier, or users would follow a flapping CDN back and forth.
-        boolean lasting = (from.longDead() && failsNearlyAlways(failing))
-                || targets().anyMatch(page -> sorryPageDue(page, failing));
         Guard guard = whileFaultMayEnd(from)
                 .and(to -> reportedWorse(from, to))
-                .and(inOrder.unless(to -> lasting && to.servesHalfOfPages()))
+                .and(inOrder.unless(to -> betterAlthoughDown(from, to)))
                 .and(to -> Guard.when(toEdge && !to.usable(), () -> "a working edge comes before " + to));
         Optional<Departure> departure =
                 guarded(from, guard, keeps, to -> !to.verdict().state().fails());
@@ -155,6 +152,18 @@ record Failovers(Situation situation, RegionId region, Planner.Refused refused) 
         return reports.isPresent()
                 ? Departure.of(from, from.heldBp(), Ranking.NONE, () -> reports.map(text -> keeps + text))
                 : departure;
+    }
+
+    /**
+     * Whether an UNHEALTHY edge takes users whose own target has failed far more for five minutes, or who would get a sorry page. Not
+     * earlier, or users would follow a flapping CDN back and forth.
+     */
+    private boolean betterAlthoughDown(Target from, Target to) {
+        Verdict failing = from.verdict();
+        return to.servesHalfOfPages()
+                && ((from.longDead() && failsNearlyAlways(failing))
+                        || (from.longDown() && TargetComparison.failsTwiceAsOften(failing, to.verdict()))
+                        || targets().anyMatch(page -> sorryPageDue(page, failing)));
     }
 
     /**

@@ -240,6 +240,12 @@ record Target(Situation situation, RegionId region, CdnId cdn) {
         return edge() && servesNothing() && situation.reached(verdict().since().plus(LONG_OUTAGE));
     }
 
+    /** Whether its fault began five minutes ago or earlier, even if its verdict has begun anew since. */
+    boolean longDown() {
+        return unhealthy()
+                && situation.reached(situation.targetStates().since(verdict()).plus(LONG_OUTAGE));
+    }
+
     /**
      * Whether it is an UNHEALTHY edge whose fault neither spreads nor ends, and that serves at least half of the pages. Each failure
      * counts as one of a page: of two application probes and two cached objects, only one probe may fail.

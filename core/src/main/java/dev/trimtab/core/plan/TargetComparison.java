@@ -227,7 +227,7 @@ public final class TargetComparison {
         // At the start of a partial fault, a single error of the other target may be the first of the same fault.
         boolean ownFault = totalFault(from, to) || to.evidence().present().failed() == 0 || beyondChance(from, to);
         boolean now = fails && ownFault && left.ratio() - taken.ratio() >= CLEARLY * error;
-        return now || gains(from, to);
+        return now || gains(from, to) || (fails && failsFarMore(from, to));
     }
 
     /**
@@ -290,6 +290,13 @@ public final class TargetComparison {
                 && lowerBound(own, others, GAIN_999) >= GAIN_MIN
                 && target.evidence().present().ratio()
                         > other.evidence().present().ratio();
+    }
+
+    /** The same with a difference of 20 points, which the present probes show, too. */
+    static boolean failsTwiceAsOften(Verdict target, Verdict other) {
+        return failsFarMore(target, other)
+                && lowerBound(target.evidence().window(), other.evidence().window(), GAIN_95) >= LARGE
+                && halfAsOften(target.evidence().present(), other.evidence().present());
     }
 
     /** Whether the failure ratio is below this one in every period. A large fault that has just begun shows only in the short ones. */

@@ -244,4 +244,23 @@ class NoGoodTargetTest {
                 end %s
                 """.formatted(where, end))).containsOnlyKeys(cdn);
     }
+
+    @ParameterizedTest
+    @CsvSource({
+        "origin o capacity=30%;5m fail b 80% *, true",
+        "origin o capacity=30%;5m fail b 100% *;9m restart, true",
+        "5m fail b 100% * only=page2;5m fail b 100% * only=page3;5m fail b 100% * only=page4, true",
+        "5m fail b 100% * only=page2, false"
+    })
+    void after_five_minutes_users_go_to_a_cdn_with_one_broken_page_if_theirs_fails_far_more(String events, boolean go) {
+        String faults = """
+                settings default scheduled=true probes=5
+                edge a weight=50
+                edge b weight=50
+                1m fail a 100% * only=page1
+                """ + events.replace(';', '\n');
+
+        assertThat(lastShares(faults + "\nend 9m50s")).doesNotContainKey("a");
+        assertThat(lastShares(faults + "\nend 11m")).containsKey(go ? "a" : "b").doesNotContainKey(go ? "b" : "a");
+    }
 }

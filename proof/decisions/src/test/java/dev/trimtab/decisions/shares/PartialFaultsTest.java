@@ -520,4 +520,16 @@ class PartialFaultsTest {
                 end 8m
                 """).shares()).allMatch(answer -> answer.bp().getOrDefault("a", 0) <= 5_000);
     }
+
+    @Test
+    void with_two_networks_users_leave_a_cdn_on_which_one_page_fails_often() {
+        assertThat(lastShares("""
+                settings default scheduled=true networks=2 probes=2
+                edge a weight=50
+                edge b weight=50
+                1m fail a 60% * only=page2
+                seed 3
+                end 4m
+                """)).containsOnlyKeys("b");
+    }
 }
