@@ -86,7 +86,7 @@ public record Event(
         ALL_TARGETS_RED(
                 "all_targets_red_is_us",
                 Severity.ALARM,
-                "All targets or control groups fail at once, so the origin or our own probes are suspect. DNS is not changed"),
+                "All targets or control groups fail at once, so the origin or our own probes are suspect. Most moves are held"),
         BLIND("blind", Severity.ALARM, "No target has a verdict. DNS is not changed, even if a target fails"),
         QUORUM_LOST("quorum.lost", Severity.ALARM, "No target of a name has a quorum. Its DNS is not changed"),
         QUORUM_RESTORED("quorum.restored", Severity.NOTICE, "Targets have a quorum again"),

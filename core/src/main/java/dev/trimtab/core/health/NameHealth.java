@@ -141,13 +141,13 @@ public final class NameHealth {
             List<TargetEvaluation> all,
             SortedMap<CdnId, Verdict> before,
             Predicate<CdnId> inUseWithoutLimit,
-            OptionalDouble ownUsers) {
+            OptionalDouble ownPart) {
         List<OwnAndAllAgents> targets = IntStream.range(0, own.size())
                 .mapToObj(i -> new OwnAndAllAgents(
                         own.get(i),
                         all.get(i),
                         all.get(i).edge() || inUseWithoutLimit.test(all.get(i).cdn()),
-                        ownUsers))
+                        ownPart))
                 .toList();
         return targets.stream()
                 .map(target -> target.deciding(targets, before.get(target.own().cdn())))

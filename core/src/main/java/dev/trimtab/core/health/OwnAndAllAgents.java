@@ -13,9 +13,9 @@ import org.jspecify.annotations.Nullable;
  * errors of the others count only beside an alternative that fails far less: without one, the target may be the best there is.
  *
  * @param alternative whether it is an edge, or an origin that has users and no limit on its share
- * @param ownUsers see {@link #partOfOwnUsers}
+ * @param ownPart see {@link #partOfOwnUsers}
  */
-record OwnAndAllAgents(TargetEvaluation own, TargetEvaluation all, boolean alternative, OptionalDouble ownUsers) {
+record OwnAndAllAgents(TargetEvaluation own, TargetEvaluation all, boolean alternative, OptionalDouble ownPart) {
     /** Of all who get the answer of {@code default}, the part that is in that region itself; empty when that is not configured. */
     static OptionalDouble partOfOwnUsers(Spec spec, List<RegionId> steered) {
         double near = spec.usersBp(RegionId.DEFAULT);
@@ -33,7 +33,14 @@ record OwnAndAllAgents(TargetEvaluation own, TargetEvaluation all, boolean alter
      */
     TargetEvaluation deciding(List<OwnAndAllAgents> targets, @Nullable Verdict last) {
         boolean worse = all.state() == Verdict.State.UNHEALTHY || (all.edge() && othersCount(targets, last));
-        return (worse && own.state() != Verdict.State.UNHEALTHY) || !own.known() ? all : own;
+        return (worse && (own.state() != Verdict.State.UNHEALTHY || farWorseElsewhere())) || !own.known() ? all : own;
+    }
+
+    /** The numbers of the own agents alone would then let it take users of a target that fails less. */
+    private boolean farWorseElsewhere() {
+        return all.state() == Verdict.State.UNHEALTHY
+                && all.evidence().present().ratio()
+                        >= own.evidence().present().ratio() + TargetEvaluation.BROWNOUT_RATIO_MAX;
     }
 
     private boolean othersCount(List<OwnAndAllAgents> targets, @Nullable Verdict last) {
@@ -41,7 +48,7 @@ record OwnAndAllAgents(TargetEvaluation own, TargetEvaluation all, boolean alter
                 .filter(other -> other.alternative && other.all.state().usable())
                 .toList();
         if (partialFaultContinues(last)) {
-            return usable.stream().anyMatch(other -> other.windowRatio() < windowRatio());
+            return usable.stream().anyMatch(other -> other.failingForUsers() < failingForUsers());
         }
         if (all.downInHalfOfNetworks()) {
             return usable.stream().anyMatch(other -> other.replaces(this));
@@ -66,23 +73,24 @@ record OwnAndAllAgents(TargetEvaluation own, TargetEvaluation all, boolean alter
                 && last.state() == Verdict.State.DEGRADED
                 && last.votes().size() > own.votes().size()
                 && all.downOrPartlyFailing()
-                && windowRatio() > own.evidence().window().ratio();
+                && failingForUsers() > own.evidence().window().ratio();
     }
 
     /** Whether it has at most a brownout, and fails less than half as often as another target. */
     private boolean replaces(OwnAndAllAgents failing) {
-        return windowRatio() < Math.min(TargetEvaluation.BROWNOUT_RATIO_MAX, failing.windowRatio() / 2);
+        return all.evidence().window().ratio() < TargetEvaluation.BROWNOUT_RATIO_MAX
+                && failingForUsers() < failing.failingForUsers() / 2;
     }
 
-    /** The part of the users' requests that fail. Without their configured parts, each probe counts equally. */
-    private double windowRatio() {
+    /** The part of the users' requests that failed in the window. Without their configured parts, each probe counts equally. */
+    private double failingForUsers() {
         ProbeCounts near = own.evidence().window();
         ProbeCounts everywhere = all.evidence().window();
         double otherProbes = everywhere.probes() - near.probes();
-        if (ownUsers.isEmpty() || near.probes() == 0 || otherProbes <= 0) {
+        if (ownPart.isEmpty() || near.probes() == 0 || otherProbes <= 0) {
             return everywhere.ratio();
         }
         double elsewhere = Math.clamp((everywhere.failed() - near.failed()) / otherProbes, 0, 1);
-        return ownUsers.getAsDouble() * near.ratio() + (1 - ownUsers.getAsDouble()) * elsewhere;
+        return ownPart.getAsDouble() * near.ratio() + (1 - ownPart.getAsDouble()) * elsewhere;
     }
 }

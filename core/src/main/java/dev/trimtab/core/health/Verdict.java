@@ -170,11 +170,6 @@ public record Verdict(
                 sameUseSince);
     }
 
-    /** Whether it is UNKNOWN after a failure. Neither is usable, so {@link #sameUseSince} is then older than this state. */
-    public boolean lostWhileFailing() {
-        return state == State.UNKNOWN && sameUseSince.isBefore(since);
-    }
-
     /** The same target, assumed to be healthy. */
     public Verdict assumedHealthy() {
         return state == State.HEALTHY

@@ -155,14 +155,14 @@ record Failovers(Situation situation, RegionId region, Planner.Refused refused) 
     }
 
     /**
-     * Whether an UNHEALTHY edge takes users whose own target has failed far more for five minutes, or who would get a sorry page. Not
+     * Whether an UNHEALTHY edge takes users of a target that has been far worse for minutes, or who would get a sorry page. Not
      * earlier, or users would follow a flapping CDN back and forth.
      */
     private boolean betterAlthoughDown(Target from, Target to) {
         Verdict failing = from.verdict();
         return to.servesHalfOfPages()
                 && ((from.longDead() && failsNearlyAlways(failing))
-                        || (from.longDown() && TargetComparison.failsTwiceAsOften(failing, to.verdict()))
+                        || (from.longUnhealthy() && TargetComparison.farWorseForMinutes(failing, to.verdict()))
                         || targets().anyMatch(page -> sorryPageDue(page, failing)));
     }
 

@@ -28,11 +28,13 @@ public record OngoingFaults(Optional<Instant> downSince, Optional<Instant> error
         return down.isEmpty() && errors.isEmpty() ? NONE : new OngoingFaults(down, errors);
     }
 
-    private Optional<Instant> downAfter(Verdict verdict) {
-        if (verdict.state().fails()) {
-            return downSince.or(() -> Optional.of(verdict.since()));
+    /** {@link #downSince} with this verdict. */
+    Optional<Instant> downAfter(Verdict verdict) {
+        if (verdict.state().usable()) {
+            return downSince.filter(any -> TargetComparison.hasManyErrors(verdict));
         }
-        return downSince.filter(any -> !verdict.state().usable() || TargetComparison.hasManyErrors(verdict));
+        return downSince.or(
+                () -> Optional.of(verdict.since()).filter(any -> verdict.state().fails()));
     }
 
     private Optional<Instant> errorsAfter(Verdict verdict, Instant now) {

@@ -202,20 +202,19 @@ public record RemovedCdns(Situation situation, CapacityLimits limits, BiConsumer
         return to.unhealthy()
                 || to.mayStillFail()
                 || to.hasManyErrors()
-                || aloneWithLastingErrors(to)
+                || (to.remembered().faults().errorsSince().isPresent() && !anyWasDown(to.situation(), to.region()))
                 || (to.drained() && !to.lastResort());
     }
 
-    /** Whether a target has lasting errors, and the removed CDNs had no fault when they were last probed. */
-    private static boolean aloneWithLastingErrors(Target to) {
-        Situation situation = to.situation();
-        return to.remembered().faults().errorsSince().isPresent()
-                && situation.removed(situation.published().in(to.region())).stream()
-                        .allMatch(cdn -> situation
-                                .target(to.region(), cdn)
-                                .remembered()
-                                .faults()
-                                .equals(OngoingFaults.NONE));
+    /** Whether a removed CDN of the region was down when it was last probed. */
+    private static boolean anyWasDown(Situation situation, RegionId region) {
+        return situation.removed(situation.published().in(region)).stream()
+                .anyMatch(cdn -> situation
+                        .targetStates()
+                        .of(region, cdn)
+                        .faults()
+                        .downSince()
+                        .isPresent());
     }
 
     /** Such a target may count as usable only because the one that is down is worse. The failover decides whether it gets users. */

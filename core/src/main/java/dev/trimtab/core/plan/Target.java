@@ -240,8 +240,8 @@ record Target(Situation situation, RegionId region, CdnId cdn) {
         return edge() && servesNothing() && situation.reached(verdict().since().plus(LONG_OUTAGE));
     }
 
-    /** Whether its fault began five minutes ago or earlier, even if its verdict has begun anew since. */
-    boolean longDown() {
+    /** Whether it is UNHEALTHY, and its fault is five minutes old. Unlike in {@link #longDead}, it may serve most pages, and its verdict may be new. */
+    boolean longUnhealthy() {
         return unhealthy()
                 && situation.reached(situation.targetStates().since(verdict()).plus(LONG_OUTAGE));
     }

@@ -78,6 +78,8 @@ public final class TargetComparison {
     /** Probability, per window, of taking many errors for few. */
     private static final double FEWER_ALPHA = 0.001;
 
+    private static final Duration HALF_HOUR = Duration.ofMinutes(30);
+
     /** With the default interval, this brings enough probes to compare two edges with errors. */
     private static final Duration ORIGIN_WAITS_MAX = Duration.ofMinutes(1);
 
@@ -201,7 +203,7 @@ public final class TargetComparison {
         return mayBeCause || edgeInDoubt ? Optional.of(failing.downSince().plus(ORIGIN_WAITS_MAX)) : Optional.empty();
     }
 
-    /** Compares the last probes, or only the verdicts when there are no counts. */
+    /** Compares the last probes, then longer periods; only the verdicts when there are no counts. */
     private static boolean looksBetter(Verdict from, Verdict to) {
         if (!to.state().usable()) {
             return false;
@@ -227,6 +229,8 @@ public final class TargetComparison {
         // At the start of a partial fault, a single error of the other target may be the first of the same fault.
         boolean ownFault = totalFault(from, to) || to.evidence().present().failed() == 0 || beyondChance(from, to);
         boolean now = fails && ownFault && left.ratio() - taken.ratio() >= CLEARLY * error;
+        // With few networks, the last probes prove little, and each verdict UNHEALTHY restarts the periods of a partial
+        // move.
         return now || gains(from, to) || (fails && failsFarMore(from, to));
     }
 
@@ -292,11 +296,15 @@ public final class TargetComparison {
                         > other.evidence().present().ratio();
     }
 
-    /** The same with a difference of 20 points, which the present probes show, too. */
-    static boolean failsTwiceAsOften(Verdict target, Verdict other) {
+    /** Whether a target has failed twice as often as another one and 20 points more, before the present probes and up to the last ones. */
+    static boolean farWorseForMinutes(Verdict target, Verdict other) {
+        Evidence own = target.evidence();
+        Evidence others = other.evidence();
+        double ratio = others.window().ratio();
         return failsFarMore(target, other)
-                && lowerBound(target.evidence().window(), other.evidence().window(), GAIN_95) >= LARGE
-                && halfAsOften(target.evidence().present(), other.evidence().present());
+                && failedEarlier(own, Math.max(ratio + LARGE, 2 * ratio))
+                && halfAsOften(own.present(), others.present())
+                && halfAsOften(own.last(), others.last());
     }
 
     /** Whether the failure ratio is below this one in every period. A large fault that has just begun shows only in the short ones. */
@@ -444,14 +452,14 @@ public final class TargetComparison {
     /**
      * Whether such errors have certainly ended, have become fewer, or are left in one network only.
      *
-     * @param age until it is half an hour, that period also has probes from before the errors
+     * @param age the time since they began; {@link Evidence#halfHour} counts only when it has no earlier probes
      */
     static boolean lastingErrorsEnded(Verdict target, Duration age) {
         Evidence evidence = target.evidence();
         ProbeCounts window = evidence.window();
         ProbeCounts halfHour = evidence.halfHour();
         boolean fewer = window.tailBelow(LARGE) < FEWER_ALPHA
-                || (age.toMinutes() >= 30 && window.ratio() < LARGE && halfHour.tailBelow(LARGE) < FEWER_ALPHA);
+                || (age.compareTo(HALF_HOUR) >= 0 && window.ratio() < LARGE && halfHour.tailBelow(LARGE) < FEWER_ALPHA);
         // After a restart, the first few failures may all be in one network by chance.
         boolean local = inOneNetwork(evidence) && halfHour.failed() >= LOOKS_MIN;
         // A run of passed probes is tested in every round, so half of the ratio must make it unlikely.
@@ -463,6 +471,22 @@ public final class TargetComparison {
     static boolean hasFarFewerErrors(Verdict target, Verdict failing) {
         ProbeCounts window = target.evidence().window();
         return window.ratio() < FEW || halfAsOften(failing.evidence().window(), window);
+    }
+
+    /**
+     * Whether a DEGRADED target may be far worse than a healthy one. By chance, a window may show only half of its errors. After a restart,
+     * too few probes are known to rule that out.
+     */
+    public static boolean mayBeFarWorse(Verdict target, Verdict other) {
+        Evidence own = target.evidence();
+        ProbeCounts window = own.window();
+        boolean inWindow = window.ratio() - other.evidence().window().ratio() >= LARGE * HALF
+                && !inOneNetwork(own)
+                && !certainlyOver(own, Math.max(LARGE, window.ratio()));
+        return target.state() == Verdict.State.DEGRADED
+                && !target.slowOnly()
+                && other.state() == Verdict.State.HEALTHY
+                && (window.probes() < LOOKS_MIN || inWindow);
     }
 
     private static boolean inOneNetwork(Evidence evidence) {

@@ -127,13 +127,9 @@ public record TargetStates(SortedMap<Key, StateWithRelapses> byRegionAndCdn) {
      * does not end the fault.
      */
     private Optional<Instant> failingSince(Verdict verdict) {
-        if (verdict.state().usable() && !TargetComparison.hasManyErrors(verdict)) {
-            return Optional.empty();
-        }
-        // What is remembered does not contain the verdict of this round yet.
-        Optional<Instant> seen = verdict.state() == Verdict.State.UNKNOWN
-                ? Optional.of(verdict.sameUseSince()).filter(any -> verdict.lostWhileFailing())
-                : Optional.of(verdict.since());
-        return of(verdict.region(), verdict.target().cdn()).faults().downSince().or(() -> seen);
+        return of(verdict.region(), verdict.target().cdn())
+                .faults()
+                .downAfter(verdict)
+                .or(() -> Optional.of(verdict.since()).filter(any -> TargetComparison.hasManyErrors(verdict)));
     }
 }

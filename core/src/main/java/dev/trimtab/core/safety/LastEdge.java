@@ -85,7 +85,9 @@ public final class LastEdge {
                     && (situation.targetStates().failedBefore(verdict, drain)
                             || (situation.failsWhereKnown(region, cdn)
                                     && !situation.failsWhereKnown(region, drain.cdn()))
-                            || (others.contains(cdn) && situation.targetStates().staysFarWorse(verdict, own)));
+                            || (others.contains(cdn)
+                                    && (situation.targetStates().staysFarWorse(verdict, own)
+                                            || notRecovered(verdict, own, situation))));
         };
         if (failed.test(drain.cdn())
                 || others.stream()
@@ -133,8 +135,19 @@ public final class LastEdge {
         if (situation.targetStates().mayStillFail(verdict)) {
             return Optional.of(" has not been seen to work since it failed");
         }
-        return Optional.of(" has many errors")
-                .filter(any -> TargetComparison.hasManyErrors(verdict)
-                        || situation.targetStates().staysFarWorse(verdict, drained));
+        if (TargetComparison.hasManyErrors(verdict) || situation.targetStates().staysFarWorse(verdict, drained)) {
+            return Optional.of(" has many errors");
+        }
+        return Optional.of(" has not recovered since users left it")
+                .filter(any -> notRecovered(verdict, drained, situation));
+    }
+
+    /** Whether users left an edge because of a fault that goes on. Less proof is then needed that it is far worse than the drained one. */
+    private static boolean notRecovered(Verdict edge, Verdict drained, Situation situation) {
+        TargetState state =
+                situation.targetStates().of(edge.region(), edge.target().cdn()).state();
+        return state instanceof TargetState.Away away
+                && away.cleanSince().isEmpty()
+                && TargetComparison.mayBeFarWorse(edge, drained);
     }
 }

@@ -212,7 +212,7 @@ final class AlarmEvents {
                         round.at(),
                         name,
                         "all targets of " + name + " fail at the same time, so the origin or our own probes are"
-                                + " suspect; DNS is not changed for now"),
+                                + " suspect; most moves are held"),
                 () -> Event.of(
                         Event.Type.VERDICT_CHANGED, round.at(), name, "not all targets of " + name + " fail any more"));
         edge(

@@ -35,7 +35,13 @@ class ExpectedRefusalsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"0s freeze f everything until 30m", "0s automation recommend", "0s capacity b 50%"})
+    @ValueSource(
+            strings = {
+                "0s freeze f everything until 30m",
+                "0s automation recommend",
+                "0s capacity b 50%",
+                "50s api dns1 fails"
+            })
     void a_restart_does_not_forget_the_outage_of_a_cdn_that_users_could_not_leave(String blocker) {
         assertThat(refusals("""
                 edge a weight=50

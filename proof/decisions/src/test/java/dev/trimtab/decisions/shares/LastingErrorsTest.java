@@ -31,6 +31,7 @@ class LastingErrorsTest {
                 "0s api dns1 fails;10s pin p * b=100 until 2h;10m api dns1 works;end 2h",
                 "10s pin p * a=100 until 20m;30s drain d a * until 2h",
                 "10m remove a",
+                "4m fail a 25% *;9m fail a 0% *;10m remove a",
                 "10m remove a;12m restart;seed 3"
             })
     void a_waiting_move_goes_on_only_after_the_errors(String events) {
@@ -73,9 +74,13 @@ class LastingErrorsTest {
     }
 
     @Test
-    void users_do_not_wait_on_a_removed_cdn_that_had_the_same_errors() {
-        assertThat(lastShares(B_HAS_ERRORS + "1m fail a 30% *\n10m remove a\nend 30m"))
-                .isEqualTo(ALL_ON_B);
+    void users_do_not_wait_on_a_removed_cdn_that_was_down() {
+        assertThat(lastShares(B_HAS_ERRORS + """
+                8m freeze f everything until 11m
+                9m fail a 100% *
+                10m remove a
+                end 30m
+                """)).isEqualTo(ALL_ON_B);
     }
 
     @Test

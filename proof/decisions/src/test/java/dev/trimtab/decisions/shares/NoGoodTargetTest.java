@@ -263,4 +263,30 @@ class NoGoodTargetTest {
         assertThat(lastShares(faults + "\nend 9m50s")).doesNotContainKey("a");
         assertThat(lastShares(faults + "\nend 11m")).containsKey(go ? "a" : "b").doesNotContainKey(go ? "b" : "a");
     }
+
+    @Test
+    void users_do_not_follow_short_faults_between_two_cdns_with_a_broken_page() {
+        assertThat(allShares("""
+                settings default scheduled=true probes=5
+                edge a weight=50
+                edge b weight=50
+                origin o capacity=10%
+                1m fail a 100% * only=page1
+                2m fail b 100% * only=page2
+                8m fail b 80% *
+                9m fail b 0% *
+                end 12m
+                """).stream().skip(1)).noneMatch(shares -> shares.containsKey("a"));
+    }
+
+    @Test
+    void a_drain_is_refused_while_smaller_errors_that_users_have_left_go_on() {
+        assertThat(run("""
+                edge a weight=50
+                edge b weight=50
+                1m fail b 18% *
+                8m drain d a * until 2h
+                end 9m
+                """).refused()).singleElement().asString().contains("b has not recovered since users left it");
+    }
 }

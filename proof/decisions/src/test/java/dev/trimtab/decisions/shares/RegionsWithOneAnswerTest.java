@@ -56,6 +56,19 @@ class RegionsWithOneAnswerTest {
         assertThat(answersIn(small + "edge b weight=40\n10m fail b 20% *")).containsExactly("a", "b", "a");
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "3m fail b 35% de;10m restart",
+                "settings default scheduled=true probes=5;origin o capacity=30%;1m fail a 100% * only=page1;5m fail b 80% default"
+            })
+    void users_do_not_go_back_to_a_cdn_that_is_down_for_most_of_them(String events) {
+        String large = A_DOWN_IN_DE.replace("default 50%", "default 10%").replace("de 50%", "de 90%");
+
+        assertThat(answersIn(large + "edge b weight=40\n" + events.replace(';', '\n')))
+                .containsExactly("a", "b");
+    }
+
     private static List<String> answers(String more) {
         return answersIn(A_DOWN_IN_DE + more);
     }
