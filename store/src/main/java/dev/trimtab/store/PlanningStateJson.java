@@ -92,10 +92,10 @@ final class PlanningStateJson {
             @JsonProperty("holdDown") Duration holdDown,
             @JsonProperty("cleanSince") Optional<Instant> cleanSince,
             @JsonProperty("fault") Optional<Fault> fault) {
-        static Failed of(TargetState.Out out, Optional<Instant> downSince) {
-            Optional<Fault> fault = downSince.equals(out.impliedFault())
+        static Failed of(TargetState.Out out, Optional<Instant> failingSince) {
+            Optional<Fault> fault = failingSince.equals(out.impliedFault())
                     ? Optional.empty()
-                    : Optional.of(new Fault(out.since(), downSince));
+                    : Optional.of(new Fault(out.since(), failingSince));
             return new Failed(out.since(), out.holdDown(), out.cleanSince(), fault);
         }
 
@@ -103,21 +103,21 @@ final class PlanningStateJson {
             return new TargetState.Out(since, holdDown, cleanSince);
         }
 
-        Optional<Instant> downSince() {
+        Optional<Instant> failingSince() {
             return fault.filter(own -> own.outSince.equals(since))
                     .map(Fault::since)
                     .orElseGet(out()::impliedFault);
         }
     }
 
-    /** @param downSince of a CDN that is not out; for the others, see {@link Failed} */
+    /** @param failingSince of a CDN that is not out; for the others, see {@link Failed} */
     private record StoredFaults(
-            @JsonProperty("downSince") Optional<Instant> downSince,
+            @JsonProperty("failingSince") Optional<Instant> failingSince,
             @JsonProperty("errorsSince") Optional<Instant> errorsSince) {
         static StoredFaults of(StateWithRelapses place) {
             OngoingFaults faults = place.faults();
             return new StoredFaults(
-                    faults.downSince().filter(any -> place.state().out().isEmpty()), faults.errorsSince());
+                    faults.failingSince().filter(any -> place.state().out().isEmpty()), faults.errorsSince());
         }
     }
 
@@ -167,12 +167,12 @@ final class PlanningStateJson {
             case TargetState.Returning returning -> node.setAll(JSON.write(returning));
             case TargetState.Eased eased -> node.setAll(JSON.write(eased));
             case TargetState.Out out ->
-                node.setAll(JSON.write(Failed.of(out, place.faults().downSince())));
+                node.setAll(JSON.write(Failed.of(out, place.faults().failingSince())));
             case TargetState.Drained drained -> {
                 node.put("by", drained.interventionId());
                 drained.failed()
                         .ifPresent(out -> node.setAll(
-                                JSON.write(Failed.of(out, place.faults().downSince()))));
+                                JSON.write(Failed.of(out, place.faults().failingSince()))));
                 yield node;
             }
         };
@@ -246,10 +246,10 @@ final class PlanningStateJson {
     private static OngoingFaults faults(TargetState state, ObjectNode place) {
         StoredFaults stored = JSON.read(place, StoredFaults.class);
         boolean knownStanding = state.word().equals(text(place, "standing"));
-        Optional<Instant> down = state.out()
-                .map(out -> knownStanding ? JSON.read(place, Failed.class).downSince() : out.impliedFault())
-                .orElse(stored.downSince);
-        return new OngoingFaults(down, stored.errorsSince);
+        Optional<Instant> failing = state.out()
+                .map(out -> knownStanding ? JSON.read(place, Failed.class).failingSince() : out.impliedFault())
+                .orElse(stored.failingSince);
+        return new OngoingFaults(failing, stored.errorsSince);
     }
 
     /**

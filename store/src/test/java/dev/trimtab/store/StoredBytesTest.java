@@ -188,7 +188,7 @@ class StoredBytesTest {
     private static Memory out(Optional<Instant> failingSince) {
         return only(StateWithRelapses.IN
                 .with(new TargetState.Out(NOW, Duration.ofMinutes(20), Optional.empty()))
-                .with(OngoingFaults.down(failingSince)));
+                .with(OngoingFaults.failing(failingSince)));
     }
 
     private static Memory stalled(Optional<Instant> since) {

@@ -33,14 +33,7 @@ record OwnAndAllAgents(TargetEvaluation own, TargetEvaluation all, boolean alter
      */
     TargetEvaluation deciding(List<OwnAndAllAgents> targets, @Nullable Verdict last) {
         boolean worse = all.state() == Verdict.State.UNHEALTHY || (all.edge() && othersCount(targets, last));
-        return (worse && (own.state() != Verdict.State.UNHEALTHY || farWorseElsewhere())) || !own.known() ? all : own;
-    }
-
-    /** The numbers of the own agents alone would then let it take users of a target that fails less. */
-    private boolean farWorseElsewhere() {
-        return all.state() == Verdict.State.UNHEALTHY
-                && all.evidence().present().ratio()
-                        >= own.evidence().present().ratio() + TargetEvaluation.BROWNOUT_RATIO_MAX;
+        return (worse && own.state() != Verdict.State.UNHEALTHY) || !own.known() ? all : own;
     }
 
     private boolean othersCount(List<OwnAndAllAgents> targets, @Nullable Verdict last) {

@@ -155,14 +155,19 @@ record Failovers(Situation situation, RegionId region, Planner.Refused refused) 
     }
 
     /**
-     * Whether an UNHEALTHY edge takes users of a target that has been far worse for minutes, or who would get a sorry page. Not
-     * earlier, or users would follow a flapping CDN back and forth.
+     * Whether an UNHEALTHY edge takes users of a target that is dead or stays far worse, or users who would get a sorry page. Not in
+     * the first five minutes of a fault, or users would follow a flapping CDN back and forth.
      */
     private boolean betterAlthoughDown(Target from, Target to) {
         Verdict failing = from.verdict();
+        // The numbers of an UNHEALTHY target may leave out the regions that get the answer of default.
+        boolean comparable = !region.equals(RegionId.DEFAULT)
+                || situation.regions().containsAll(situation.spec().regions().keySet());
         return to.servesHalfOfPages()
                 && ((from.longDead() && failsNearlyAlways(failing))
-                        || (from.longUnhealthy() && TargetComparison.farWorseForMinutes(failing, to.verdict()))
+                        || (comparable
+                                && from.longUnhealthy()
+                                && TargetComparison.failsTwiceAsOftenThroughout(failing, to.verdict()))
                         || targets().anyMatch(page -> sorryPageDue(page, failing)));
     }
 
@@ -330,12 +335,9 @@ record Failovers(Situation situation, RegionId region, Planner.Refused refused) 
      */
     private Instant outageBegan(Verdict failing) {
         Instant stored = situation.targetStates().since(failing);
+        TargetState state = situation.target(region, failing.target().cdn()).state();
         boolean continues = stored.isBefore(failing.downSince())
-                && situation
-                        .target(region, failing.target().cdn())
-                        .state()
-                        .out()
-                        .isPresent()
+                && state.out().isPresent()
                 && failing.evidence().window().allFailed()
                 && situation.probed(region).noneMatch(target -> target.is(Verdict.State.UNKNOWN));
         return continues ? stored : failing.downSince();

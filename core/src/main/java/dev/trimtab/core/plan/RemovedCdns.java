@@ -202,18 +202,18 @@ public record RemovedCdns(Situation situation, CapacityLimits limits, BiConsumer
         return to.unhealthy()
                 || to.mayStillFail()
                 || to.hasManyErrors()
-                || (to.remembered().faults().errorsSince().isPresent() && !anyWasDown(to.situation(), to.region()))
+                || (to.remembered().faults().errorsSince().isPresent() && !anyWasFailing(to.situation(), to.region()))
                 || (to.drained() && !to.lastResort());
     }
 
-    /** Whether a removed CDN of the region was down when it was last probed. */
-    private static boolean anyWasDown(Situation situation, RegionId region) {
+    /** Whether a removed CDN of the region had a failing verdict when it was last probed. */
+    private static boolean anyWasFailing(Situation situation, RegionId region) {
         return situation.removed(situation.published().in(region)).stream()
                 .anyMatch(cdn -> situation
                         .targetStates()
                         .of(region, cdn)
                         .faults()
-                        .downSince()
+                        .failingSince()
                         .isPresent());
     }
 

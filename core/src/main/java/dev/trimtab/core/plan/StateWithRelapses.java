@@ -22,7 +22,7 @@ public record StateWithRelapses(
                 relapses,
                 Cache.WARM,
                 Optional.empty(),
-                OngoingFaults.down(state.out().flatMap(TargetState.Out::impliedFault)));
+                OngoingFaults.failing(state.out().flatMap(TargetState.Out::impliedFault)));
     }
 
     /**

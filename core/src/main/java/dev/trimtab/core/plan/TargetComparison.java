@@ -229,8 +229,7 @@ public final class TargetComparison {
         // At the start of a partial fault, a single error of the other target may be the first of the same fault.
         boolean ownFault = totalFault(from, to) || to.evidence().present().failed() == 0 || beyondChance(from, to);
         boolean now = fails && ownFault && left.ratio() - taken.ratio() >= CLEARLY * error;
-        // With few networks, the last probes prove little, and each verdict UNHEALTHY restarts the periods of a partial
-        // move.
+        // With few networks, the last probes prove little. Of the longer periods, only the window outlasts an outage.
         return now || gains(from, to) || (fails && failsFarMore(from, to));
     }
 
@@ -296,8 +295,8 @@ public final class TargetComparison {
                         > other.evidence().present().ratio();
     }
 
-    /** Whether a target has failed twice as often as another one and 20 points more, before the present probes and up to the last ones. */
-    static boolean farWorseForMinutes(Verdict target, Verdict other) {
+    /** Whether a target fails twice as often as another one in every period of the window. In the oldest, it must also fail 20 points more. */
+    static boolean failsTwiceAsOftenThroughout(Verdict target, Verdict other) {
         Evidence own = target.evidence();
         Evidence others = other.evidence();
         double ratio = others.window().ratio();

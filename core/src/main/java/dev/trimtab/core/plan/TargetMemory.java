@@ -195,7 +195,7 @@ public final class TargetMemory {
     private static boolean downAgain(Target target, TargetState.Out out) {
         return target.remembered()
                         .faults()
-                        .downSince()
+                        .failingSince()
                         .filter(out.since()::isBefore)
                         .isPresent()
                 && target.servesNothing();
@@ -341,7 +341,7 @@ public final class TargetMemory {
                             ? remembered
                                     .with(new TargetState.Out(
                                             now, name.failback().holdDown(), Optional.empty()))
-                                    .with(remembered.faults().downAtLatest(now))
+                                    .with(remembered.faults().failingAtLatest(now))
                             : remembered.with(new TargetState.Returning(share, now, now));
                     targetStates.put(new TargetStates.Key(region, target.cdn()), next);
                 }

@@ -129,7 +129,7 @@ public record TargetStates(SortedMap<Key, StateWithRelapses> byRegionAndCdn) {
     private Optional<Instant> failingSince(Verdict verdict) {
         return of(verdict.region(), verdict.target().cdn())
                 .faults()
-                .downAfter(verdict)
+                .failingAfter(verdict)
                 .or(() -> Optional.of(verdict.since()).filter(any -> TargetComparison.hasManyErrors(verdict)));
     }
 }

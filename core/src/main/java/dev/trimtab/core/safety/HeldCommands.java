@@ -14,7 +14,6 @@ import dev.trimtab.core.plan.Situation;
 import dev.trimtab.core.plan.TargetComparison;
 import dev.trimtab.core.plan.TargetStates;
 import dev.trimtab.core.safety.Decision.Disposition;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -168,12 +167,10 @@ final class HeldCommands {
 
     /** What the operator could not know when setting the pin. */
     private Optional<String> newFault(Verdict verdict, Intervention.Pin pin) {
-        if (situation.targetStates().mayStillFail(verdict)
-                && verdict.since().isAfter(pin.claim().since())) {
+        TargetStates states = situation.targetStates();
+        if (states.mayStillFail(verdict) && verdict.since().isAfter(pin.claim().since())) {
             return Optional.of("has failed and has no verdict now");
         }
-        TargetStates states = situation.targetStates();
-        Optional<Instant> errors = states.errorsSince(verdict);
         if (states.failedBefore(verdict, pin)) {
             return Optional.empty();
         }
@@ -181,7 +178,9 @@ final class HeldCommands {
             return Optional.of("has failed after the pin was set");
         }
         boolean manyErrors = TargetComparison.hasManyErrors(verdict)
-                || errors.filter(pin.claim().since()::isBefore).isPresent();
+                || states.errorsSince(verdict)
+                        .filter(pin.claim().since()::isBefore)
+                        .isPresent();
         return Optional.of("has many errors now").filter(any -> manyErrors);
     }
 }

@@ -76,7 +76,11 @@ public record Impact(NameView name, RegionId region, AnsweredShares answered, Li
                         plannedBp.applyAsInt(cdn),
                         answered,
                         fault,
-                        name.targetStates().of(region, cdn).faults().downSince().orElse(out.since()),
+                        name.targetStates()
+                                .of(region, cdn)
+                                .faults()
+                                .failingSince()
+                                .orElse(out.since()),
                         "no longer configured"));
             }
         });

@@ -69,6 +69,17 @@ class RegionsWithOneAnswerTest {
                 .containsExactly("a", "b");
     }
 
+    @Test
+    void a_cdn_that_is_down_there_and_has_a_broken_page_is_still_better_than_a_dead_one() {
+        assertThat(answers("""
+                settings default scheduled=true probes=5
+                edge b weight=40
+                1m fail a 100% * only=page1
+                5m fail b 100% *
+                end 7m
+                """)).containsExactly("a", "b", "a");
+    }
+
     private static List<String> answers(String more) {
         return answersIn(A_DOWN_IN_DE + more);
     }
