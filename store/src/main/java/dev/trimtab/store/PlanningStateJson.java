@@ -114,6 +114,8 @@ final class PlanningStateJson {
     private record StoredFaults(
             @JsonProperty("failingSince") Optional<Instant> failingSince,
             @JsonProperty("errorsSince") Optional<Instant> errorsSince) {
+        static final StoredFaults NONE = new StoredFaults(Optional.empty(), Optional.empty());
+
         static StoredFaults of(StateWithRelapses place) {
             OngoingFaults faults = place.faults();
             return new StoredFaults(
@@ -244,7 +246,9 @@ final class PlanningStateJson {
     }
 
     private static OngoingFaults faults(TargetState state, ObjectNode place) {
-        StoredFaults stored = JSON.read(place, StoredFaults.class);
+        StoredFaults stored = place.has("failingSince") || place.has("errorsSince")
+                ? JSON.read(place, StoredFaults.class)
+                : StoredFaults.NONE;
         boolean knownStanding = state.word().equals(text(place, "standing"));
         Optional<Instant> failing = state.out()
                 .map(out -> knownStanding ? JSON.read(place, Failed.class).failingSince() : out.impliedFault())

@@ -101,7 +101,9 @@ public final class PlanReasons {
             int share = shares.of(target.cdn());
             health(target, share).ifPresent(reasons::add);
             if (share > target.heldBp() && target.servesHalfOfPages()) {
-                reasons.add(target + " serves at least half of the pages, so it takes users who would get far fewer");
+                reasons.add(
+                        target
+                                + " serves at least half of the pages, so it takes the users of a target that serves far fewer");
             }
             // A closed gate may be the reason why the probes fail.
             target.barred().ifPresent(why -> reasons.add(target + " gets no more share: " + why));

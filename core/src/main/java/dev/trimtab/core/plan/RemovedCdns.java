@@ -202,19 +202,15 @@ public record RemovedCdns(Situation situation, CapacityLimits limits, BiConsumer
         return to.unhealthy()
                 || to.mayStillFail()
                 || to.hasManyErrors()
-                || (to.remembered().faults().errorsSince().isPresent() && !anyWasFailing(to.situation(), to.region()))
+                || (to.faults().errorsSince().isPresent() && !anyWasFailing(to.situation(), to.region()))
                 || (to.drained() && !to.lastResort());
     }
 
     /** Whether a removed CDN of the region had a failing verdict when it was last probed. */
     private static boolean anyWasFailing(Situation situation, RegionId region) {
         return situation.removed(situation.published().in(region)).stream()
-                .anyMatch(cdn -> situation
-                        .targetStates()
-                        .of(region, cdn)
-                        .faults()
-                        .failingSince()
-                        .isPresent());
+                .anyMatch(cdn ->
+                        situation.target(region, cdn).faults().failingSince().isPresent());
     }
 
     /** Such a target may count as usable only because the one that is down is worse. The failover decides whether it gets users. */

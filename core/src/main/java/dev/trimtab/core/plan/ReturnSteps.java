@@ -52,12 +52,7 @@ record ReturnSteps(Situation situation, CapacityLimits limits, Goals goals, BiCo
             }
         }
         int most = base.moved(next);
-        CapacityLimits.Use use = most <= CapacityLimits.TRICKLE_BP
-                ? CapacityLimits.Use.HEADROOM
-                : wouldBeUndone(base, next, growing, others)
-                        ? CapacityLimits.Use.WITH_RESERVE
-                        : CapacityLimits.Use.NORMAL;
-        CapacityLimits.Fit fit = limits.and(refused.shortening()).fit(base, next, use);
+        CapacityLimits.Fit fit = limits.and(refused.shortening()).fit(base, next, use(base, next, growing, others));
         // A capacity does not make a step small.
         int leastBp = Math.min(Goals.MORE_BP, allowed);
         boolean small = fit.part() < 1 && (situation.oneAnswer() || most * fit.part() < leastBp || growsSoon(fit));
@@ -80,6 +75,14 @@ record ReturnSteps(Situation situation, CapacityLimits limits, Goals goals, BiCo
                 to -> to + " returns in steps, this step to " + Shares.percent(to.shareIn(plan)) + " of "
                         + Shares.percent(goals.fullBp(to)) + asks);
         return Proposal.of(situation, Why.RETURN, base, plan, begins);
+    }
+
+    /** The first percent may use the headroom of an origin. */
+    private CapacityLimits.Use use(Plan base, Plan step, List<Target> growing, ToIntFunction<Target> others) {
+        if (base.moved(step) <= CapacityLimits.TRICKLE_BP) {
+            return CapacityLimits.Use.HEADROOM;
+        }
+        return wouldBeUndone(base, step, growing, others) ? CapacityLimits.Use.WITH_RESERVE : CapacityLimits.Use.NORMAL;
     }
 
     /**

@@ -365,6 +365,10 @@ record Target(Situation situation, RegionId region, CdnId cdn) {
         return situation.targetStates().of(region, cdn);
     }
 
+    OngoingFaults faults() {
+        return remembered().faults();
+    }
+
     TargetState state() {
         return remembered().state();
     }

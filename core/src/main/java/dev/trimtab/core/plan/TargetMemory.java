@@ -89,9 +89,7 @@ public final class TargetMemory {
     }
 
     private OngoingFaults faults(Target target) {
-        return target.hiddenByGate()
-                ? OngoingFaults.NONE
-                : target.remembered().faults().after(target.verdict(), now);
+        return target.hiddenByGate() ? OngoingFaults.NONE : target.faults().after(target.verdict(), now);
     }
 
     private StateWithRelapses next(Target target) {
@@ -193,12 +191,7 @@ public final class TargetMemory {
 
     /** Whether it has worked since users left, and is completely down now. With intermittent errors, it may have worked by chance. */
     private static boolean downAgain(Target target, TargetState.Out out) {
-        return target.remembered()
-                        .faults()
-                        .failingSince()
-                        .filter(out.since()::isBefore)
-                        .isPresent()
-                && target.servesNothing();
+        return target.faults().failingSince().filter(out.since()::isBefore).isPresent() && target.servesNothing();
     }
 
     /** Users have left it, or would not be sent to it, because it fails. */

@@ -110,8 +110,13 @@ public final class SafetyReview {
 
         /** Whether a CDN gains share in any region. */
         boolean gains(CdnId cdn) {
+            return regionsGaining(cdn).findAny().isPresent();
+        }
+
+        /** The regions in which a CDN gets more users. */
+        Stream<RegionId> regionsGaining(CdnId cdn) {
             return wanted.shares().keySet().stream()
-                    .anyMatch(region -> wanted.in(region).of(cdn) > before(region, cdn));
+                    .filter(region -> wanted.in(region).of(cdn) > before(region, cdn));
         }
 
         /** The regions whose shares change; all regions if there is none. */

@@ -9,7 +9,6 @@ import dev.trimtab.core.plan.CapacityLimits;
 import dev.trimtab.core.plan.Move;
 import dev.trimtab.core.plan.Plan;
 import dev.trimtab.core.plan.RemovedCdns;
-import dev.trimtab.core.plan.TargetStates;
 import dev.trimtab.core.spec.CdnKind;
 import dev.trimtab.core.spec.NameSpec;
 import dev.trimtab.core.spec.Spec;
@@ -20,6 +19,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** Safety rules about the targets that get users. They apply to every change. */
@@ -183,17 +183,16 @@ public final class TargetRules {
      * the probes are broken.
      */
     private static boolean onlyToTargetsWithPages(SafetyReview.Input input) {
-        List<TargetStates.Key> gaining = input.wanted().shares().entrySet().stream()
-                .flatMap(region ->
-                        region.getValue().bp().keySet().stream().map(cdn -> new TargetStates.Key(region.getKey(), cdn)))
-                .filter(to -> input.name().target(to.cdn()).isPresent()
-                        && input.wanted().in(to.region()).of(to.cdn()) > input.before(to.region(), to.cdn()))
+        List<CdnId> gaining = input.name().targets().stream()
+                .map(TargetSpec::cdn)
+                .filter(input::gains)
                 .toList();
+        Predicate<CdnId> servesHalf = cdn -> input.move() == Move.ESCAPE
+                && input.regionsGaining(cdn)
+                        .allMatch(region -> input.situation().servesHalfOfPages(region, cdn));
         return !gaining.isEmpty()
                 && gaining.stream()
-                        .allMatch(to -> input.spec().cdn(to.cdn()).kind() == CdnKind.STATIC
-                                || (input.move() == Move.ESCAPE
-                                        && input.situation().servesHalfOfPages(to.region(), to.cdn())));
+                        .allMatch(cdn -> input.spec().cdn(cdn).kind() == CdnKind.STATIC || servesHalf.test(cdn));
     }
 
     private static RuleResult quorum(SafetyReview.Input input) {

@@ -44,7 +44,7 @@ class RegionsWithOneAnswerTest {
     }
 
     @Test
-    void neither_does_a_drained_origin() {
+    void a_drained_origin_does_not_keep_them_on_a_cdn_with_more_errors() {
         assertThat(answers("edge b weight=40\norigin o\n0s drain d o * until 3h\n10m fail b 85% *"))
                 .containsExactly("a", "b", "a");
     }
