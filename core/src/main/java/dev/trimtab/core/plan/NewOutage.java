@@ -26,9 +26,11 @@ public final class NewOutage {
      * with each run of intermittent errors.
      */
     private static boolean begins(Verdict verdict) {
-        return verdict.state() == Verdict.State.UNHEALTHY
-                && verdict.reported()
-                && TargetComparison.errorsBegin(verdict.evidence());
+        return reportedDown(verdict) && TargetComparison.errorsBegin(verdict.evidence());
+    }
+
+    private static boolean reportedDown(Verdict verdict) {
+        return verdict.state() == Verdict.State.UNHEALTHY && verdict.reported();
     }
 
     /** When every agent has probed every target since a verdict began, even without the extra probes. */
@@ -45,21 +47,27 @@ public final class NewOutage {
      * @param best the targets that get the users first, with or without proof
      */
     static Optional<String> awaitedReports(Target from, List<Target> best) {
-        if (!begins(from.verdict())) {
+        if (!reportedDown(from.verdict())) {
             return Optional.empty();
         }
-        // One deadline for all regions, so that they move together.
-        return inAllRegions(from)
-                .map(Target::verdict)
-                .filter(NewOutage::begins)
-                .map(verdict -> verdict.since().plus(REPORTS_ARRIVE))
-                .min(Instant::compareTo)
-                .flatMap(from.situation()::pending)
+        return from.situation()
+                .pending(firstVerdictAt(from).plus(REPORTS_ARRIVE))
                 .flatMap(until -> stillUnknown(from, best).map(what -> PlanReasons.until(until) + ": " + what));
     }
 
+    /** In a new outage, the earliest time of all regions, so that they move together. */
+    private static Instant firstVerdictAt(Target from) {
+        return inAllRegions(from)
+                .map(Target::verdict)
+                .filter(there -> begins(from.verdict()) && begins(there))
+                .map(Verdict::since)
+                .min(Instant::compareTo)
+                .orElse(from.verdict().since());
+    }
+
     private static Optional<String> stillUnknown(Target from, List<Target> best) {
-        boolean scarce = reachesLimit(from, best);
+        // With intermittent errors, the verdict may end before the wait. Only the best targets are worth that risk.
+        boolean scarce = begins(from.verdict()) && reachesLimit(from, best);
         if (scarce && inAllRegions(from).count() > 1) {
             return Optional.of("other regions may need the same room");
         }

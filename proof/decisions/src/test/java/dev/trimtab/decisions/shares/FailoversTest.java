@@ -2,6 +2,7 @@ package dev.trimtab.decisions.shares;
 
 import static dev.trimtab.decisions.shares.Runs.allShares;
 import static dev.trimtab.decisions.shares.Runs.lastShares;
+import static dev.trimtab.decisions.shares.Runs.lastSharesIn;
 import static dev.trimtab.decisions.shares.Runs.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -553,5 +554,33 @@ class FailoversTest {
                 end %s
                 """.formatted(reported, errors, end)).getOrDefault("a", 0))
                 .isEqualTo(staysBp);
+    }
+
+    @Test
+    void a_cdn_in_its_hold_down_gets_no_users_because_its_proof_comes_first() {
+        assertThat(lastShares("""
+                settings default scheduled=true
+                edge a weight=40
+                edge b weight=30
+                edge c weight=30
+                5m fail c 100% *
+                6m fail c 0% *
+                10m fail a 50% *
+                end 15m
+                seed 6
+                """)).containsOnlyKeys("b");
+    }
+
+    @Test
+    void users_of_intermittent_errors_do_not_wait_for_other_regions_until_the_verdict_has_ended() {
+        assertThat(lastSharesIn("default", """
+                settings default scheduled=true timeouts=true
+                region de 50%
+                edge a weight=100
+                edge b capacity=90%
+                5m fail a 30% *
+                end 8m
+                seed 5
+                """)).containsOnlyKeys("b");
     }
 }
