@@ -302,7 +302,7 @@ record PartialMoves(Situation situation, RegionId region, Planner.Refused refuse
                 && to.state() instanceof TargetState.Out outage
                 && left.leftAt().isBefore(outage.since())
                 && !to.relapsed()
-                && from.heldBp() > from.configuredBp()
+                && from.heldBp() >= from.configuredBp()
                 && TargetComparison.large(from.verdict(), to.verdict());
     }
 

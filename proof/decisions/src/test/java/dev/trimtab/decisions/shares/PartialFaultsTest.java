@@ -532,4 +532,17 @@ class PartialFaultsTest {
                 end 4m
                 """)).containsOnlyKeys("b");
     }
+
+    @Test
+    void users_whom_an_outage_of_the_standby_sent_back_to_many_errors_leave_together() {
+        assertThat(lastShares("""
+                edge a weight=100
+                edge b
+                10m fail a 30% *
+                30m fail b 100% *
+                31m fail b 0% *
+                end 38m
+                seed 2
+                """).get("b")).isGreaterThanOrEqualTo(9_900);
+    }
 }
