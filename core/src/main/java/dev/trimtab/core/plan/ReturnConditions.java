@@ -89,7 +89,7 @@ final class ReturnConditions {
         if (target.returning()) {
             return works() ? Optional.empty() : Optional.of("until it is healthy and not slow" + whySlow());
         }
-        return slow()
+        return tooSlow()
                 ? Optional.of(String.format(
                         Locale.ROOT,
                         "because it is slow: %.1f times its usual latency, limit %.1f",
@@ -347,12 +347,12 @@ final class ReturnConditions {
 
     /** Whether its verdict lets users return. */
     boolean healthyEnough() {
-        return target.healthy() || slowButNeeded() || relievesFailingOrigin();
+        return target.healthy() || longAsSlowAsOthers() || slowButNeeded() || relievesFailingOrigin();
     }
 
-    /** The largest share that its health allows. One that is not HEALTHY takes only the users of origins: others would leave it again. */
+    /** The largest share that its health allows. One that is slower than others, or has errors, takes only the users of origins: others would leave it again. */
     int limitByHealthBp() {
-        if (target.healthy()) {
+        if (target.healthy() || (longAsSlowAsOthers() && works())) {
             return Shares.WHOLE;
         }
         return works() ? target.heldBp() + situation.onOriginsBp(target.region()) : 0;
@@ -501,7 +501,7 @@ final class ReturnConditions {
 
     /** Whether health and latency of the CDN allow more users. */
     private boolean works() {
-        return ((healthyEnough() && !target.failsMoreThanNormal(STEP_ALPHA)) || relievesFailingOrigin()) && !slow();
+        return ((healthyEnough() && !target.failsMoreThanNormal(STEP_ALPHA)) || relievesFailingOrigin()) && !tooSlow();
     }
 
     /** Whether the configured window for returns is open. Without a window it always is. */
@@ -514,8 +514,39 @@ final class ReturnConditions {
         return failback.window().map(window -> window.openAt(time)).orElse(true);
     }
 
-    private boolean slow() {
-        return target.verdict().evidence().latencyFactor() > TargetComparison.LATENCY_LIMIT && !slowButNeeded();
+    private boolean tooSlow() {
+        return target.verdict().evidence().latencyFactor() > TargetComparison.LATENCY_LIMIT
+                && !longAsSlowAsOthers()
+                && !slowButNeeded();
+    }
+
+    private boolean longAsSlowAsOthers() {
+        return slownessAcceptedAt().filter(situation::reached).isPresent();
+    }
+
+    /**
+     * From when an edge counts as healthy, because all targets with users are about as slow; empty if they are not, or users would leave
+     * for a faster one. This must last for a hold-down: the origin may be struggling, and the cache misses of a return would add to its load.
+     */
+    private Optional<Instant> slownessAcceptedAt() {
+        Verdict verdict = target.verdict();
+        if (!target.edge() || !verdict.slowOnly()) {
+            return Optional.empty();
+        }
+        List<Verdict> serving = target.others()
+                .filter(other -> other.heldBp() > 0)
+                .map(Target::verdict)
+                .toList();
+        boolean keepsUp = serving.stream()
+                        .allMatch(other -> other.slowOnly() && TargetComparison.keepsUp(verdict, other))
+                && target.others()
+                        .noneMatch(other -> other.availableEdge() && TargetComparison.gains(verdict, other.verdict()));
+        if (serving.isEmpty() || !keepsUp) {
+            return Optional.empty();
+        }
+        return Stream.concat(Stream.of(verdict), serving.stream())
+                .map(slow -> slow.since().plus(holdDown()))
+                .max(Instant::compareTo);
     }
 
     /**
@@ -585,6 +616,11 @@ final class ReturnConditions {
     }
 
     private String whySlow() {
-        return target.verdict().slowOnly() ? " (" + target.verdict().reason() + ")" : "";
+        String why = slownessAcceptedAt()
+                .flatMap(situation::pending)
+                .map(end ->
+                        target.healthInNumbers() + "; the others are slow, too, so this holds users only" + until(end))
+                .orElseGet(target.verdict()::reason);
+        return target.verdict().slowOnly() ? " (" + why + ")" : "";
     }
 }

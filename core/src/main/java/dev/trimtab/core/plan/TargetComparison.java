@@ -424,6 +424,12 @@ public final class TargetComparison {
                 && left.fastestMillis() - taken.medianMillis() >= LATENCY_SAVED_MILLIS;
     }
 
+    /** Whether a target is known to be about as fast as another one, or faster. Users would leave it only at a larger difference. */
+    static boolean keepsUp(Verdict target, Verdict other) {
+        int own = target.evidence().medianMillis();
+        return own > 0 && own < LATENCY_LIMIT * other.evidence().medianMillis();
+    }
+
     /**
      * Whether so many requests fail that more than half of the users should leave. A fault of {@code to} that is over does not count.
      * A new fault shows in the newest probes first: the half hour also contains those before it.

@@ -705,4 +705,72 @@ class SlowCdnsTest {
                 end 35m
                 """)).containsOnlyKeys("a", "o");
     }
+
+    @ParameterizedTest
+    @CsvSource({"5m fail a 100% *;10m fail a 0% *", "5m drain d a * until 10m"})
+    void users_return_to_a_slow_cdn_that_keeps_up_with_the_others_but_later(String away) {
+        String text = """
+                edge a weight=50
+                edge b weight=50
+                %s
+                9m slow a 200%% *
+                9m slow b 200%% *
+                """.formatted(away.replace(';', '\n'));
+        assertThat(lastShares(text + "end 28m")).containsOnlyKeys("b");
+        assertThat(lastShares(text + "end 80m")).isEqualTo(Map.of("a", 5_000, "b", 5_000));
+    }
+
+    @Test
+    void users_do_not_return_to_a_slow_cdn_that_they_would_leave_for_a_faster_standby() {
+        assertThat(lastShares("""
+                edge a weight=90
+                edge b weight=10
+                edge c
+                1m slow b 500% *
+                5m fail a 100% *
+                10m fail a 0% *
+                10m slow a 500% *
+                end 80m
+                """)).doesNotContainKey("a");
+    }
+
+    @Test
+    void one_answer_returns_to_a_slow_cdn_from_a_far_slower_standby() {
+        assertThat(lastShares("""
+                provider dns1 rfc2136
+                edge a weight=100
+                edge b
+                5m fail a 100% *
+                10m fail a 0% *
+                10m slow a 200% *
+                10m slow b 1000% *
+                end 55m
+                """)).containsOnlyKeys("a");
+    }
+
+    @Test
+    void users_do_not_return_to_a_slow_cdn_because_the_other_is_slow_for_half_an_hour() {
+        assertThat(allShares("""
+                edge a weight=50
+                edge b weight=50
+                3m slow a 500% *
+                40m slow b 400% *
+                70m slow b 100% *
+                end 80m
+                """)).hasSize(3);
+    }
+
+    @Test
+    void a_standby_that_is_hardly_faster_holds_no_return_to_a_slow_cdn() {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50
+                edge c
+                5m fail a 100% *
+                9m slow a 200% *
+                9m slow b 200% *
+                10m fail a 0% *
+                end 80m
+                """)).isEqualTo(Map.of("a", 5_000, "b", 5_000));
+    }
 }
