@@ -91,7 +91,7 @@ record NameExplanation(
         text.addAll(ActiveProblems.sentencesOfExplanation(round, view, now));
         Optional<ProviderAcceptance> behind = view.publication()
                 .filter(plan -> !view.syncStatuses().isEmpty())
-                .map(plan -> ProviderAcceptance.of(plan, view.syncStatuses().values()))
+                .map(plan -> ProviderAcceptance.of(view))
                 .filter(acceptance -> !acceptance.behind().isEmpty());
         boolean kept =
                 view.decision().keeps() && view.decision().failingWithUsers().isEmpty();
@@ -112,8 +112,7 @@ record NameExplanation(
         view.publication()
                 .filter(plan -> !view.syncStatuses().isEmpty() && !released)
                 .ifPresent(plan -> text.add("Plan " + plan.generation() + " is "
-                        + ProviderAcceptance.of(plan, view.syncStatuses().values())
-                                .sentence() + "."));
+                        + ProviderAcceptance.of(view).sentence() + "."));
         view.syncStatuses()
                 .values()
                 .forEach(syncStatus -> text.add(syncStatus(syncStatus, released && view.foreign())));

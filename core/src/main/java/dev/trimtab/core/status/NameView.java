@@ -135,6 +135,19 @@ public record NameView(
                         .isPresent();
     }
 
+    /** The decision that led to the published plan; empty if an earlier controller made it, or a later move is held. */
+    public Optional<Decision> publishedDecision() {
+        return lastMove.filter(Decision::writes)
+                .filter(move -> publication
+                        .flatMap(published -> move.wanted().filter(published.plan()::sameSharesAs))
+                        .isPresent());
+    }
+
+    /** Whether this controller is known to have made the published plan. It then knows which providers have accepted it. */
+    public boolean plannedSinceStart() {
+        return publishedDecision().isPresent();
+    }
+
     /** Why a provider lacks the published plan; empty when no reason is known. */
     public String whyUnwrittenAt(SyncStatus provider) {
         boolean queued = (provider.inSync() || provider.deferredSince().isPresent())

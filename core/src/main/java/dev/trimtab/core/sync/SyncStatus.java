@@ -1,8 +1,10 @@
 package dev.trimtab.core.sync;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.ClockSkewGuard;
 import dev.trimtab.core.name.ProviderId;
+import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.name.Shares;
 import dev.trimtab.core.plan.Plan;
 import dev.trimtab.core.records.Generation;
@@ -162,6 +164,16 @@ public record SyncStatus(
     @JsonProperty("generation")
     public Generation generation() {
         return held.map(set -> set.mark().generation()).orElse(Generation.NONE);
+    }
+
+    /** Whether its records give a CDN users in a region, or may do so because they are unknown. */
+    public boolean mayAnswer(RegionId region, CdnId cdn) {
+        return held.map(records -> records.shares(region).of(cdn) > 0).orElse(!inSync());
+    }
+
+    /** Whether nothing is known of its records, because no read has succeeded since this controller started. */
+    public boolean neverRead() {
+        return !wasThere() && others.isEmpty() && state != State.BLOCKED;
     }
 
     /** The provider holds this set, accepted at {@code at}. */

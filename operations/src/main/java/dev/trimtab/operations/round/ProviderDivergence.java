@@ -42,8 +42,7 @@ final class ProviderDivergence {
             divergence.remove(name);
             return;
         }
-        ProviderAcceptance acceptance = ProviderAcceptance.of(
-                view.publication().get(), view.syncStatuses().values());
+        ProviderAcceptance acceptance = ProviderAcceptance.of(view);
         if (acceptance.behind().isEmpty()) {
             divergence.remove(name);
         } else {
@@ -62,7 +61,8 @@ final class ProviderDivergence {
                                 Event.Type.PROVIDERS_APART,
                                 now,
                                 name,
-                                "the providers of " + name + " have held different plans for "
+                                "the providers of " + name + (seen.acceptance().certain() ? "" : " may")
+                                        + " have held different plans for "
                                         + Duration.between(seen.since(), now).toSeconds() + " s: "
                                         + seen.acceptance().sentence())
                         .with("holding", seen.acceptance().holding())

@@ -353,7 +353,7 @@ public final class ActiveProblems {
     private static String trouble(NameView name, SyncStatus status) {
         return name.publication()
                 .filter(plan -> name.syncStatuses().size() > 1)
-                .map(plan -> ProviderAcceptance.of(plan, name.syncStatuses().values()))
+                .map(plan -> ProviderAcceptance.of(name))
                 .filter(acceptance -> acceptance.behind().contains(status))
                 .map(ProviderAcceptance::sentence)
                 .orElse(name.whyUnwrittenAt(status));

@@ -9,7 +9,6 @@ import dev.trimtab.core.name.VantageId;
 import dev.trimtab.core.plan.Move;
 import dev.trimtab.core.plan.Plan;
 import dev.trimtab.core.plan.TargetState;
-import dev.trimtab.core.records.Publication;
 import dev.trimtab.core.records.RecordSet;
 import dev.trimtab.core.safety.Decision;
 import dev.trimtab.core.spec.Automation;
@@ -173,13 +172,9 @@ public record AnsweredShares(
      * was decided since then and the provider has not confirmed it.
      */
     private static Shares unread(NameView name, RegionId region) {
-        Publication published = name.publication().orElseThrow();
-        return name.lastMove()
-                .filter(Decision::writes)
-                .filter(move ->
-                        move.wanted().filter(published.plan()::sameSharesAs).isPresent())
+        return name.publishedDecision()
                 .flatMap(Decision::current)
-                .orElse(published.plan())
+                .orElse(name.publication().orElseThrow().plan())
                 .in(region);
     }
 

@@ -13,6 +13,7 @@ import dev.trimtab.core.plan.Plan;
 import dev.trimtab.core.plan.Planner;
 import dev.trimtab.core.plan.Situation;
 import dev.trimtab.core.plan.TargetState;
+import dev.trimtab.core.plan.Why;
 import dev.trimtab.core.records.Publication;
 import dev.trimtab.core.safety.Decider;
 import dev.trimtab.core.safety.Decision;
@@ -33,6 +34,7 @@ import dev.trimtab.operations.text.Sentence;
 import dev.trimtab.operations.text.Times;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
@@ -135,7 +137,7 @@ final class Blockers {
     private Optional<Blocker> failover(FailingShare users) {
         if (ours() && users.plannedBp() == 0) {
             // Somebody may have edited the records of a released name.
-            return unwritten()
+            return unwritten(users.answered())
                     .or(() -> name.release()
                             .filter(any -> users.answered().asking(target) > 0)
                             .map(this::frozen));
@@ -341,12 +343,14 @@ final class Blockers {
     }
 
     /** The plan moves the users, but a provider still serves the previous one. Without that, only caches have it. */
-    private Optional<Blocker> unwritten() {
+    private Optional<Blocker> unwritten(AnsweredShares answered) {
+        // An unread provider may hold the plan of an earlier controller. Only resolvers can show otherwise.
+        boolean blamesUnread = name.plannedSinceStart() || !answered.late().isEmpty();
         List<SyncStatus> behind = name.syncStatuses().values().stream()
-                .filter(status -> status.held()
-                                .map(held -> held.shares(region).of(target) > 0)
-                                .orElse(!status.inSync())
-                        || AnsweredShares.keepAnswering(status, region, target))
+                .filter(status ->
+                        status.mayAnswer(region, target) || AnsweredShares.keepAnswering(status, region, target))
+                .filter(status -> blamesUnread || !status.neverRead())
+                .sorted(Comparator.comparing(SyncStatus::neverRead))
                 .toList();
         if (behind.isEmpty()) {
             return Optional.empty();
@@ -552,13 +556,15 @@ final class Blockers {
 
     /** If the planner has targets for the users, only their capacity keeps them. */
     private Blocker plannersReason(List<CdnId> usable, AnsweredShares answered) {
-        Planner.Failover failover = Planner.Failover.of(name.situation(round), region, target);
+        Situation situation = name.situation(round);
+        Planner.Failover failover = Planner.Failover.of(situation, region, target);
         List<CdnId> full = usable.stream().filter(failover.to()::contains).toList();
         if (!full.isEmpty()) {
-            return full.stream()
-                    .filter(this::isEdge)
-                    .flatMap(edge -> cacheMisses(edge).stream())
-                    .findFirst()
+            return roomTakenByCommand(situation, full)
+                    .or(() -> full.stream()
+                            .filter(this::isEdge)
+                            .flatMap(edge -> cacheMisses(edge).stream())
+                            .findFirst())
                     .orElseGet(() -> capacity(full));
         }
         Blocker unproven = new Blocker(
@@ -571,6 +577,35 @@ final class Blockers {
         // The next probes may prove a target that has room and no errors, but a freeze would still keep the users.
         return freeze().filter(any -> withoutLastingErrors().stream().anyMatch(cdn -> hasRoom(cdn, answered)))
                 .orElse(unproven);
+    }
+
+    /** A drain or pin that keeps users of another region on the full targets. Without it, all of these users could leave. */
+    private Optional<Blocker> roomTakenByCommand(Situation situation, List<CdnId> full) {
+        if (situation.regions().size() == 1) {
+            return Optional.empty();
+        }
+        return interventions.active().stream()
+                .filter(one -> one.changesShares() && allLeave(without(one, situation)) && !allLeave(situation))
+                .findFirst()
+                .map(one -> new Blocker(
+                        Kind.CAPACITY,
+                        one.id(),
+                        capacity(full).why() + ". " + described(one),
+                        lifted(one, thenDrain())));
+    }
+
+    private static Situation without(Intervention command, Situation situation) {
+        List<Intervention> others = situation.interventions().active().stream()
+                .filter(one -> !one.id().equals(command.id()))
+                .toList();
+        return situation.with(new Interventions(others)).withPresentStates();
+    }
+
+    private boolean allLeave(Situation situation) {
+        return new Planner(situation)
+                .propose(Why.FAILOVER, Planner.Refused.NOTHING)
+                .filter(moves -> moves.plan().in(region).of(target) < ROOM_BP)
+                .isPresent();
     }
 
     /** A pin that a safety rule holds keeps nobody anywhere, but an older one may. */

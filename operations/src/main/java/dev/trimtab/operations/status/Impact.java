@@ -88,7 +88,7 @@ public record Impact(NameView name, RegionId region, AnsweredShares answered, Li
     }
 
     /**
-     * Whether the records of a name send users to a target that is down, or to a sorry page. A failover can be blocked only
+     * Whether the records of a name may send users to a target that is down, or to a sorry page. A failover can be blocked only
      * then.
      */
     public static boolean onFailingTarget(Spec spec, NameView name) {
@@ -109,9 +109,7 @@ public record Impact(NameView name, RegionId region, AnsweredShares answered, Li
     private static boolean hasShare(Publication published, NameView name, RegionId region, Verdict verdict) {
         CdnId cdn = verdict.target().cdn();
         return published.plan().in(region).of(cdn) > 0
-                || name.syncStatuses().values().stream()
-                        .flatMap(status -> status.held().stream())
-                        .anyMatch(records -> records.shares(region).of(cdn) > 0);
+                || name.syncStatuses().values().stream().anyMatch(status -> status.mayAnswer(region, cdn));
     }
 
     private static Instant since(
@@ -123,7 +121,7 @@ public record Impact(NameView name, RegionId region, AnsweredShares answered, Li
                 .orElseGet(() -> since(name, verdict, verdicts));
     }
 
-    /** Users got the sorry page when the last other target failed. */
+    /** For users of a sorry page, the outage began when the last other target failed. */
     private static Instant since(NameView name, Verdict verdict, SortedMap<CdnId, Verdict> verdicts) {
         return verdict.state() != Verdict.State.UNKNOWN
                 ? name.targetStates().since(verdict)

@@ -1,7 +1,7 @@
 package dev.trimtab.operations.status;
 
 import dev.trimtab.core.records.Generation;
-import dev.trimtab.core.records.Publication;
+import dev.trimtab.core.status.NameView;
 import dev.trimtab.core.sync.SyncStatus;
 import java.util.Collection;
 import java.util.List;
@@ -13,19 +13,23 @@ import java.util.List;
  * @param generation of the plan
  * @param holding providers that hold this plan, or a newer one of ours
  * @param behind the other providers, with their problems
+ * @param certain false if one of them may have accepted the plan before this controller started
  */
-public record ProviderAcceptance(Generation generation, int holding, List<SyncStatus> behind) {
+public record ProviderAcceptance(Generation generation, int holding, List<SyncStatus> behind, boolean certain) {
     public ProviderAcceptance {
         behind = List.copyOf(behind);
     }
 
-    public static ProviderAcceptance of(Publication publication, Collection<SyncStatus> syncStatuses) {
-        Generation generation = publication.generation();
+    /** For a name that has a published plan. */
+    public static ProviderAcceptance of(NameView name) {
+        Collection<SyncStatus> syncStatuses = name.syncStatuses().values();
+        Generation generation = name.publication().orElseThrow().generation();
         List<SyncStatus> behind = syncStatuses.stream()
                 .filter(syncStatus -> syncStatus.state() == SyncStatus.State.BLOCKED
                         || syncStatus.generation().compareTo(generation) < 0)
                 .toList();
-        return new ProviderAcceptance(generation, syncStatuses.size() - behind.size(), behind);
+        boolean certain = name.plannedSinceStart() || behind.stream().noneMatch(SyncStatus::neverRead);
+        return new ProviderAcceptance(generation, syncStatuses.size() - behind.size(), behind, certain);
     }
 
     /**
@@ -43,10 +47,12 @@ public record ProviderAcceptance(Generation generation, int holding, List<SyncSt
                         .map(syncStatus -> syncStatus.provider()
                                 + (syncStatus.trouble().isEmpty() ? "" : ": " + syncStatus.trouble()))
                         .toList());
-        String users = holding == 0
-                ? "all resolvers still get"
-                : "about " + part(behind.size(), all) + " of the resolvers still get";
-        return "accepted by " + holding + " of " + all + " providers: " + users + " the old answer (" + who + ")";
+        String resolvers = holding == 0 ? "all resolvers" : "about " + part(behind.size(), all) + " of the resolvers";
+        return certain
+                ? "accepted by " + holding + " of " + all + " providers: " + resolvers + " still get the old answer ("
+                        + who + ")"
+                : "confirmed by " + holding + " of " + all + " providers since this controller started: " + resolvers
+                        + " may get an older answer (" + who + ")";
     }
 
     private static String part(int some, int all) {

@@ -28,7 +28,7 @@ public enum Sentence {
     LAST_ONES(", the last ones until {until}"),
     ERRORS_CACHED("{users} may still get errors: {fault}, and the resolvers of {vantages} still answer it"),
     ESTIMATE("{about} {part} of the users of {names}"),
-    SORRY_PAGE("{users} get the sorry page of {cdn} since {since}"),
+    SORRY_PAGE("{users} get the sorry page of {cdn} (outage since {since})"),
     OTHER_CONTENT(
             "{users} get a page that the probe rejects since {since}, and {blocker}: check the page and the probe"),
     REQUESTS("{cdn} {fails} about {part} of {its} requests for {names}{cause}"),
@@ -72,7 +72,7 @@ public enum Sentence {
     BEHIND_GATE("{cdn}'s gate may block its probes: {state}"),
     ALL_FAIL("Check what they share: {suspects}"),
     CHECK_CERTIFICATES("the certificates, or the agents' CA certificates and clocks"),
-    CHECK_RESOLVERS("the names in DNS, or the agents' resolvers"),
+    CHECK_RESOLVERS("the DNS names, or the agents' resolvers"),
     CHECK_ORIGIN("the origin, or the probe"),
 
     // ---- 5. Users are moved, and return ----

@@ -426,4 +426,23 @@ class BlockedFailoverTest {
                 view.changes(),
                 view.context());
     }
+
+    @Test
+    void after_a_restart_resolvers_show_that_an_unreadable_provider_lacks_the_failover() {
+        world.run(Duration.ofMinutes(1));
+        world.provider.condition(FakeDnsProvider.Condition.UNREACHABLE);
+        world.fail(A, FailureClass.STATUS);
+        world.run(Duration.ofMinutes(2));
+        world.restart();
+        world.events.clear();
+        world.resolved.put("fra", B);
+        world.run(Duration.ofMinutes(2));
+        assertThat(alarms()).isEmpty();
+
+        world.resolved.put("fra", A);
+        world.run(Duration.ofSeconds(10));
+        assertThat(alarms())
+                .singleElement()
+                .satisfies(event -> assertThat(event.facts()).containsEntry("blocker", "provider"));
+    }
 }

@@ -527,4 +527,61 @@ class AlarmsTest {
                 .isNotEmpty()
                 .allSatisfy(reason -> assertThat(reason.text()).contains("recent ones there"));
     }
+
+    @Test
+    void a_restart_does_not_hide_that_a_provider_keeps_users_on_a_dead_cdn() {
+        assertThat(alarms("""
+                edge a weight=50
+                edge b weight=50
+                2m api dns1 fails
+                3m restart
+                10m fail a 100% *
+                end 11m
+                """)).contains("the DNS provider still answers the old records");
+    }
+
+    @Test
+    void an_unread_provider_is_not_blamed_for_a_failover_before_the_restart() {
+        assertThat(alarms("""
+                edge a weight=50
+                edge b weight=50
+                provider dns1 powerdns
+                provider dns2 powerdns
+                2m api dns2 fails
+                10m fail a 100% *
+                12m api dns1 fails
+                13m restart
+                14m api dns2 works
+                end 16m
+                """))
+                .contains("Provider dns2 has not confirmed", "may have held different plans")
+                .doesNotContain("Provider dns1 has not confirmed", "the old answer (dns1");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"drain d1 a de, undrain d1", "drain d1 a *, undrain d1", "pin p1 de b=100, unpin p1"})
+    void an_alarm_names_the_command_that_takes_the_room_in_another_region(String command, String remedy) {
+        assertThat(alarms("""
+                region default 50%%
+                region de 50%%
+                edge a weight=50
+                edge b weight=50 capacity=60%%
+                2m %s until 60m
+                10m fail a 100%% default
+                end 11m
+                """.formatted(command))).contains("What helps: trimtab " + remedy);
+    }
+
+    @Test
+    void an_alarm_does_not_name_a_command_whose_end_would_leave_users_on_the_dead_cdn() {
+        assertThat(alarms("""
+                region default 80%
+                region de 20%
+                edge a weight=50
+                edge b weight=50 capacity=60%
+                2m drain d1 a de until 60m
+                10m fail a 100% default
+                end 11m
+                """)).contains("the CDNs that work are full").doesNotContain("undrain");
+    }
 }
