@@ -144,6 +144,7 @@ final class Goals {
                             .isPresent();
         }
         return stoppedByRule(target)
+                || stoppedByCapacity(target)
                 || (target.in()
                         ? passedOver(target) && !hasSurplus(target)
                         : target.heldBp() < target.configuredBp()
@@ -162,6 +163,19 @@ final class Goals {
                         .anyMatch(rule -> rule.shortens()
                                 && rule.cdn().equals(Optional.of(to.cdn()))
                                 && to.heldBp() + MORE_BP > rule.limit());
+    }
+
+    /**
+     * Whether an edge has no room for its own users, who wait on an origin although another edge could take them all. Another region's outage
+     * may take that room for hours. A return counts only when it is overdue, because its next step may come with an exchange of users.
+     */
+    private boolean stoppedByCapacity(Target to) {
+        return situation.originStandsIn(to.region())
+                && to.edge()
+                && to.heldBp() < to.configuredBp()
+                && limits.full(to)
+                && (to.in() || to.returns().stuck())
+                && to.others().anyMatch(Goals::takesAnyShare);
     }
 
     /** Whether a target in use cannot take the users of an origin or a standby, and the others can. */

@@ -411,4 +411,65 @@ class ReturnsTest {
                 end 76m
                 """)).containsOnlyKeys("a", "b");
     }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {"50 | 50", "default:100,de:0 | default:0,de:100"})
+    void users_of_the_origin_do_not_wait_for_room_that_the_outage_of_another_region_takes(String a, String b) {
+        assertThat(lastSharesIn("de", """
+                region de 50%%
+                edge a weight=%s
+                edge b weight=%s capacity=60%%
+                origin o capacity=100%%
+                5m fail a 100%% *
+                5m fail b 100%% de
+                15m fail a 0%% de
+                15m fail b 0%% de
+                end 2h
+                """.formatted(a, b))).isEqualTo(Map.of("a", 8_000, "b", 2_000));
+    }
+
+    @Test
+    void a_return_that_had_no_room_goes_on_in_steps_after_others_have_emptied_the_origin() {
+        assertThat(lastSharesIn("de", """
+                region de 50%
+                edge a weight=default:100,de:0
+                edge b weight=default:0,de:100 capacity=60%
+                origin o capacity=100%
+                5m fail a 100% *
+                5m fail b 100% de
+                15m fail a 0% de
+                15m fail b 0% de
+                100m demand 50%
+                end 103m
+                """)).isEqualTo(Map.of("a", 7_000, "b", 3_000));
+    }
+
+    @Test
+    void users_who_made_room_leave_the_origin_for_a_recovered_standby() {
+        assertThat(lastSharesIn("de", """
+                settings default scheduled=true
+                region de 50%
+                edge a weight=default:100,de:0
+                edge b weight=default:0,de:100 capacity=60%
+                origin o capacity=100%
+                6m fail a 60% *
+                20m fail a 0% de
+                end 100m
+                """)).doesNotContainKey("o");
+    }
+
+    @Test
+    void users_who_are_always_on_the_origin_do_not_take_the_room_of_a_region_with_a_short_outage() {
+        assertThat(lastSharesIn("default", """
+                region de 50%
+                edge a weight=50 capacity=40%
+                edge b weight=50 capacity=30%
+                origin o capacity=100%
+                5m fail a 100% default
+                8m fail a 0% default
+                end 1h
+                """)).isEqualTo(Map.of("a", 4_000, "b", 3_000, "o", 3_000));
+    }
 }
