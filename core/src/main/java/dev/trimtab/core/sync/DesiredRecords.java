@@ -18,10 +18,10 @@ import dev.trimtab.core.spec.NameSpec;
 import dev.trimtab.core.spec.PublishSpec;
 import dev.trimtab.core.spec.TargetSpec;
 import java.time.Instant;
-import java.util.HashSet;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
  * The records that a name should have at its providers, and what the checks before a write need to know.
@@ -140,26 +140,24 @@ public record DesiredRecords(
     }
 
     /**
-     * Why a change waits: it would move users only to targets that are {@link UnverifiedTargets#avoided}. A
+     * Why a change waits: it would move users to targets that are {@link UnverifiedTargets#avoided}. A
      * drain, a pin or the mode may keep a plan that is older than a fault. A provider that is behind, or another writer, then serves users
      * better. Empty records and unknown addresses are always replaced, because no target loses users then.
      */
     Optional<String> toFailingTarget(Change change) {
         ServedShares before = ServedShares.of(change.from());
         ServedShares after = ServedShares.of(change.wanted());
-        Set<TargetStates.Key> gaining = new HashSet<>();
-        Set<TargetStates.Key> losing = new HashSet<>();
+        Map<TargetStates.Key, Integer> gainsBp = new TreeMap<>();
         for (RegionId region : publication.plan().shares().keySet()) {
             for (TargetSpec target : name.targets()) {
                 int gainBp = after.shareBp(region, target.answer()) - before.shareBp(region, target.answer());
                 if (Math.abs(gainBp) >= Shares.PROVIDER_ROUNDING_BP) {
-                    (gainBp > 0 ? gaining : losing).add(new TargetStates.Key(region, target.cdn()));
+                    gainsBp.put(new TargetStates.Key(region, target.cdn()), gainBp);
                 }
             }
         }
-        return targets.worse(losing, gaining)
-                ? Optional.of(
-                        "records stay unchanged: the plan would only move users to a failing target or a sorry page")
+        return targets.worse(gainsBp)
+                ? Optional.of("records stay unchanged: the plan would move users to a failing target or a sorry page")
                 : Optional.empty();
     }
 

@@ -14,12 +14,14 @@ import dev.trimtab.core.spec.TargetSpec;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -32,15 +34,20 @@ import java.util.stream.Collectors;
  * @param failing CDNs that fail in the region according to a quorum; users must leave them
  * @param avoided targets that must get no more users, whatever an earlier plan says
  * @param servingNothing targets that answer no request, or only with a sorry page
+ * @param users the part of all users that each region has, from 0 to 1
  */
 public record UnverifiedTargets(
         SortedMap<RegionId, SortedSet<CdnId>> doubted,
         SortedMap<RegionId, SortedSet<CdnId>> failing,
         Set<TargetStates.Key> avoided,
-        Set<TargetStates.Key> servingNothing) {
+        Set<TargetStates.Key> servingNothing,
+        Map<RegionId, Double> users) {
+
+    /** A write that does some good waits only if it costs this part of all users their working target. */
+    private static final int HARM_MIN_BP = 1_000;
     /** When every target works. */
     public static final UnverifiedTargets NONE =
-            new UnverifiedTargets(new TreeMap<>(), new TreeMap<>(), Set.of(), Set.of());
+            new UnverifiedTargets(new TreeMap<>(), new TreeMap<>(), Set.of(), Set.of(), Map.of());
 
     public static UnverifiedTargets of(Situation situation) {
         NameSpec name = situation.name();
@@ -69,7 +76,10 @@ public record UnverifiedTargets(
                         .filter(cdn -> situation.spec().cdn(cdn).kind() != CdnKind.STATIC)
                         .filter(cdn -> !working.contains(cdn) || failingHere.contains(cdn))
                         .collect(Collectors.toCollection(TreeSet::new))));
-        return new UnverifiedTargets(doubted, failing, situation.avoided(), situation.servingNothing());
+        Map<RegionId, Double> users = situation.regions().stream()
+                .collect(Collectors.toMap(
+                        region -> region, region -> situation.spec().usersShare(situation.regions(), region)));
+        return new UnverifiedTargets(doubted, failing, situation.avoided(), situation.servingNothing(), users);
     }
 
     private static boolean allWork(NameSpec name, SortedMap<RegionId, SortedMap<CdnId, Verdict>> verdicts) {
@@ -84,11 +94,41 @@ public record UnverifiedTargets(
         return all;
     }
 
+    /**
+     * Whether users are better off without a write.
+     *
+     * @param gainsBp how each share changes; negative for a loss
+     */
+    boolean worse(Map<TargetStates.Key, Integer> gainsBp) {
+        return onlyToAvoided(gainsBp) || harmedBp(gainsBp) >= HARM_MIN_BP;
+    }
+
     /** Whether users would go only to avoided targets, and may be better off where they are. Any target may be better than a dead one. */
-    boolean worse(Set<TargetStates.Key> from, Set<TargetStates.Key> to) {
+    private boolean onlyToAvoided(Map<TargetStates.Key, Integer> gainsBp) {
+        List<TargetStates.Key> to = gainsBp.keySet().stream()
+                .filter(key -> gainsBp.getOrDefault(key, 0) > 0)
+                .toList();
         return !to.isEmpty()
                 && avoided.containsAll(to)
-                && from.stream().anyMatch(target -> mayWork(target) || servingNothing.containsAll(to));
+                && gainsBp.keySet().stream()
+                        .anyMatch(from -> !to.contains(from) && (mayWork(from) || servingNothing.containsAll(to)));
+    }
+
+    /**
+     * The users whom working targets lose to avoided ones that serve nothing, less those whom the write rescues in any region. From 90 % on a
+     * working CDN and 10 % on a dead one, to 82 % on the dead one and 18 % on an origin, that is 72 %.
+     */
+    private double harmedBp(Map<TargetStates.Key, Integer> gainsBp) {
+        double toDead = sumOfGains(gainsBp, key -> avoided.contains(key) && servingNothing.contains(key));
+        return Math.min(toDead, -sumOfGains(gainsBp, this::mayWork));
+    }
+
+    private double sumOfGains(Map<TargetStates.Key, Integer> gainsBp, Predicate<TargetStates.Key> which) {
+        return gainsBp.entrySet().stream()
+                .filter(gain -> which.test(gain.getKey()))
+                .mapToDouble(gain ->
+                        gain.getValue() * users.getOrDefault(gain.getKey().region(), 0.0))
+                .sum();
     }
 
     private boolean mayWork(TargetStates.Key target) {

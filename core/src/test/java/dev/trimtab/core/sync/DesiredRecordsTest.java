@@ -52,7 +52,7 @@ class DesiredRecordsTest {
                 false,
                 Optional.of(Instant.EPOCH),
                 new UnverifiedTargets(
-                        new TreeMap<>(), new TreeMap<>(Map.of(RegionId.DEFAULT, bad)), Set.of(), Set.of()),
+                        new TreeMap<>(), new TreeMap<>(Map.of(RegionId.DEFAULT, bad)), Set.of(), Set.of(), Map.of()),
                 PublishSpec.Drift.CORRECT,
                 new TreeMap<>(),
                 true);

@@ -327,7 +327,11 @@ class SyncDecisionProperties {
                     byOperator,
                     usually(() -> NOW.minusMillis(random.nextInt(6_000))),
                     new UnverifiedTargets(
-                            new TreeMap<>(), new TreeMap<>(Map.of(RegionId.DEFAULT, failing)), Set.of(), Set.of()),
+                            new TreeMap<>(),
+                            new TreeMap<>(Map.of(RegionId.DEFAULT, failing)),
+                            Set.of(),
+                            Set.of(),
+                            Map.of()),
                     any(PublishSpec.Drift.values()),
                     random.nextBoolean()
                             ? new TreeMap<>()

@@ -478,4 +478,46 @@ class DelayedWritesTest {
         assertThat(lastSharesAt("dns2", text)).containsOnlyKeys("a");
         assertThat(lastSharesAt("dns2", text + "7m fail b 0% *\n")).containsOnlyKeys("b");
     }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {"edge c | pin p * b=80%,c=20% until 1h", "origin o capacity=20% | drain d a * until 1h"})
+    void a_provider_that_is_behind_sends_no_users_to_a_dead_cdn_because_some_go_to_a_working_one(
+            String third, String command) {
+        String text = """
+                edge a weight=90
+                edge b weight=10
+                %s
+                provider dns1 powerdns
+                provider dns2 powerdns
+                1m api dns2 fails
+                2m %s
+                3m fail b 100%% *
+                4m api dns2 works
+                """.formatted(third, command);
+
+        assertThat(lastSharesAt("dns2", text + "end 8m")).containsEntry("a", 9_000);
+        assertThat(lastSharesAt("dns2", text + "6m fail b 0% *\nend 8m")).doesNotContainKey("a");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"20, 5000", "80, 10000"})
+    void a_provider_that_is_behind_takes_a_failover_with_a_harmful_drain_only_if_most_users_gain(
+            int usersInDefault, int expectedBp) {
+        assertThat(lastSharesAt("dns2", """
+                region default %d%%
+                region de %d%%
+                edge a weight=50
+                edge b weight=50
+                provider dns1 powerdns
+                provider dns2 powerdns
+                1m api dns2 fails
+                2m drain d a de until 1h
+                3m fail b 100%% *
+                4m api dns2 works
+                end 8m
+                """.formatted(usersInDefault, 100 - usersInDefault)))
+                .containsEntry("a", expectedBp);
+    }
 }
