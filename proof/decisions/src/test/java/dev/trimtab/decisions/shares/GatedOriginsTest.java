@@ -170,4 +170,28 @@ class GatedOriginsTest {
                 end 35m
                 """).get("o")).isGreaterThan(5_000);
     }
+
+    @Test
+    void a_drain_that_is_refused_with_an_open_gate_is_refused_with_a_closed_one() {
+        assertThat(run("""
+                edge a weight=50
+                edge b weight=50 capacity=90%
+                origin o gate
+                provider dns1 rfc2136
+                1m drain d a * until 1h
+                end 2m
+                """).refused().toString()).contains("live-edge");
+    }
+
+    @Test
+    void a_pin_to_an_origin_that_no_probe_reaches_is_refused_because_it_would_not_wait_for_the_gate() {
+        assertThat(run("""
+                edge a weight=100
+                origin o gate
+                1m gates refuse
+                2m fail a 100% *
+                4m pin p * a=20%,o=80% until 1h
+                end 5m
+                """).refused()).hasSize(1);
+    }
 }
