@@ -143,12 +143,16 @@ public final class TargetMemory {
         return new TargetState.Eased(target.heldBp(), now.minus(failback.stepEvery()), holdDown, Optional.empty());
     }
 
-    /** Whether it has a lasting partial fault, and too few users for a move: because of a pin, an earlier weight, an unfinished return or a single answer. */
+    /**
+     * Whether it has a lasting partial fault, and has lost no users although it is below its share: because of a pin, an earlier weight, an
+     * unfinished return or a single answer. A slow CDN counts only from half of its share down, where a partial move would end.
+     */
     private boolean keptSmall(Target target) {
+        int configured = target.configuredBp();
         return target.is(Verdict.State.DEGRADED)
                 && (target.heldBp() > 0 || dueForUsers(target))
                 && afterBp(target) == target.heldBp()
-                && target.heldBp() <= target.configuredBp() / 2
+                && target.heldBp() <= (target.failsPartly() ? configured - Goals.ROUNDING_BP : configured / 2)
                 && wouldLoseUsers(target)
                 && !situation.limits().full(target);
     }

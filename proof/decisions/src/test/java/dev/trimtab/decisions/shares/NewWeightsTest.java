@@ -123,4 +123,16 @@ class NewWeightsTest {
                 end 30m
                 """.formatted(event))).containsOnlyKeys(answer);
     }
+
+    @Test
+    void a_restart_does_not_end_the_wait_of_a_new_weight_for_a_cdn_with_errors() {
+        assertThat(allShares("""
+                edge a weight=70
+                edge b weight=30 capacity=30%
+                1m fail a 15% *
+                20m weight a 200
+                25m restart
+                end 28m
+                """)).hasSize(1);
+    }
 }

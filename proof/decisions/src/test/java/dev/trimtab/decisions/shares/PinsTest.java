@@ -472,4 +472,18 @@ class PinsTest {
                 end 7m
                 """)).isEqualTo(Map.of("b", 1_000, "c", 9_000));
     }
+
+    @Test
+    void users_whom_a_pin_took_off_errors_return_after_a_hold_down_and_in_steps() {
+        String text = """
+                edge a weight=80
+                edge b weight=20
+                1m fail a 15% *
+                3m pin p * a=50%,b=50% until 30m
+                26m fail a 0% *
+                """;
+
+        assertThat(lastShares(text + "end 45m")).containsEntry("a", 5_000);
+        assertThat(lastShares(text + "end 52m")).containsEntry("a", 6_000);
+    }
 }
