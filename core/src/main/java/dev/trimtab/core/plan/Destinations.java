@@ -119,7 +119,9 @@ record Destinations(Situation situation, RegionId region, Planner.Refused refuse
 
     /** Whether a target has errors, and another one of its group should take its part of the users. */
     private static boolean hasSaferPeer(Target to, List<Target> group) {
-        return to.anySignOfErrors() && group.stream().anyMatch(peer -> !peer.equals(to) && safer(peer, to));
+        Predicate<Target> errorsBeside =
+                peer -> to.anySignOfErrors() || TargetComparison.lessReliable(to.verdict(), peer.verdict());
+        return group.stream().anyMatch(peer -> !peer.equals(to) && errorsBeside.test(peer) && safer(peer, to));
     }
 
     /** An edge in full use only has to be free of errors. Others must fail clearly less, and an origin far less if only a signal says so. */

@@ -311,10 +311,16 @@ final class Goals {
         return anyAway(to)
                 && to.others()
                         .anyMatch(from -> from.usable()
-                                && (TargetComparison.hasMoreErrors(to.verdict(), from.verdict())
-                                        || (!from.standsIn()
-                                                && TargetComparison.failedMoreInWindow(to.verdict(), from.verdict())))
+                                && hasMoreErrors(to, from)
                                 && from.heldBp() > from.shareIn(shares().plan()));
+    }
+
+    /** Errors of earlier minutes keep no users on an origin, and on a standby only while it has none. */
+    private static boolean hasMoreErrors(Target to, Target from) {
+        boolean inWindow = from.standsIn()
+                ? from.edge() && TargetComparison.lessReliable(to.verdict(), from.verdict())
+                : TargetComparison.failedMoreInWindow(to.verdict(), from.verdict());
+        return inWindow || TargetComparison.hasMoreErrors(to.verdict(), from.verdict());
     }
 
     /**

@@ -285,6 +285,11 @@ public final class TargetComparison {
         return lowerBound(target.evidence().window(), other.evidence().window(), GAIN_95) > 0;
     }
 
+    /** The same while the other one has no errors, and the fault may go on. A CDN with 10 % errors is often HEALTHY. */
+    static boolean lessReliable(Verdict target, Verdict other) {
+        return failedMoreInWindow(target, other) && !hasErrors(other) && !faultOver(target);
+    }
+
     /** Whether a target is certainly the worse of two destinations. The whole window decides, so a few lucky probes do not. */
     static boolean failsFarMore(Verdict target, Verdict other) {
         ProbeCounts own = target.evidence().window();

@@ -583,4 +583,17 @@ class FailoversTest {
                 seed 5
                 """)).containsOnlyKeys("b");
     }
+
+    @Test
+    void a_failover_avoids_a_cdn_with_errors_that_is_healthy_for_a_moment() {
+        assertThat(lastShares("""
+                provider dns1 rfc2136
+                edge a weight=60
+                edge b weight=30
+                edge c weight=10
+                1m fail b 10% *
+                8m fail a 100% *
+                end 12m
+                """)).containsOnlyKeys("c");
+    }
 }

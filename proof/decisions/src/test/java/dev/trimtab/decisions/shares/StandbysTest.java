@@ -358,4 +358,18 @@ class StandbysTest {
                 end 30m
                 """)).containsOnlyKeys("b");
     }
+
+    @Test
+    void lucky_probes_do_not_send_users_from_a_standby_to_the_errors_that_their_failover_avoided() {
+        assertThat(lastShares("""
+                settings default scheduled=true
+                edge a weight=50
+                edge b weight=50
+                edge s
+                1m fail a 15% *
+                2m fail b 100% *
+                seed 6
+                end 5m
+                """)).isEqualTo(Map.of("a", 5_000, "s", 5_000));
+    }
 }
