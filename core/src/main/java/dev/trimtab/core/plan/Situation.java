@@ -499,6 +499,17 @@ public record Situation(
                 .collect(Collectors.toSet());
     }
 
+    /** The part of the requests that fail at present, for each target that has errors or is a sorry page. */
+    public Map<TargetStates.Key, Double> failureRatios() {
+        return allTargets().stream()
+                .filter(one -> one.sorryPage() || one.verdict().state().fails() || one.failsPartly())
+                .collect(Collectors.toMap(
+                        Target::key,
+                        one -> one.servesNothing()
+                                ? 1
+                                : one.verdict().evidence().present().ratio()));
+    }
+
     /** The targets that must get no more users, see {@link Target#avoided}. */
     public Set<TargetStates.Key> avoided() {
         return allTargets().stream().filter(Target::avoided).map(Target::key).collect(Collectors.toSet());

@@ -21,7 +21,6 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -34,6 +33,7 @@ import java.util.stream.Collectors;
  * @param failing CDNs that fail in the region according to a quorum; users must leave them
  * @param avoided targets that must get no more users, whatever an earlier plan says
  * @param servingNothing targets that answer no request, or only with a sorry page
+ * @param failureRatios of the targets that have errors, from 0 to 1
  * @param users the part of all users that each region has, from 0 to 1
  */
 public record UnverifiedTargets(
@@ -41,13 +41,14 @@ public record UnverifiedTargets(
         SortedMap<RegionId, SortedSet<CdnId>> failing,
         Set<TargetStates.Key> avoided,
         Set<TargetStates.Key> servingNothing,
+        Map<TargetStates.Key, Double> failureRatios,
         Map<RegionId, Double> users) {
 
-    /** A write that does some good waits only if it costs this part of all users their working target. */
+    /** A write that does some good waits only if it lets this part of all requests fail. */
     private static final int HARM_MIN_BP = 1_000;
     /** When every target works. */
     public static final UnverifiedTargets NONE =
-            new UnverifiedTargets(new TreeMap<>(), new TreeMap<>(), Set.of(), Set.of(), Map.of());
+            new UnverifiedTargets(new TreeMap<>(), new TreeMap<>(), Set.of(), Set.of(), Map.of(), Map.of());
 
     public static UnverifiedTargets of(Situation situation) {
         NameSpec name = situation.name();
@@ -79,7 +80,8 @@ public record UnverifiedTargets(
         Map<RegionId, Double> users = situation.regions().stream()
                 .collect(Collectors.toMap(
                         region -> region, region -> situation.spec().usersShare(situation.regions(), region)));
-        return new UnverifiedTargets(doubted, failing, situation.avoided(), situation.servingNothing(), users);
+        return new UnverifiedTargets(
+                doubted, failing, situation.avoided(), situation.servingNothing(), situation.failureRatios(), users);
     }
 
     private static boolean allWork(NameSpec name, SortedMap<RegionId, SortedMap<CdnId, Verdict>> verdicts) {
@@ -100,35 +102,40 @@ public record UnverifiedTargets(
      * @param gainsBp how each share changes; negative for a loss
      */
     boolean worse(Map<TargetStates.Key, Integer> gainsBp) {
-        return onlyToAvoided(gainsBp) || harmedBp(gainsBp) >= HARM_MIN_BP;
-    }
-
-    /** Whether users would go only to avoided targets, and may be better off where they are. Any target may be better than a dead one. */
-    private boolean onlyToAvoided(Map<TargetStates.Key, Integer> gainsBp) {
         List<TargetStates.Key> to = gainsBp.keySet().stream()
                 .filter(key -> gainsBp.getOrDefault(key, 0) > 0)
                 .toList();
-        return !to.isEmpty()
-                && avoided.containsAll(to)
-                && gainsBp.keySet().stream()
+        return to.stream().anyMatch(avoided::contains)
+                && (onlyToAvoided(gainsBp.keySet(), to) || harmedBp(gainsBp) >= HARM_MIN_BP);
+    }
+
+    /** Whether users would go only to avoided targets, and may be better off where they are. Any target may be better than a dead one. */
+    private boolean onlyToAvoided(Set<TargetStates.Key> changed, List<TargetStates.Key> to) {
+        return avoided.containsAll(to)
+                && changed.stream()
                         .anyMatch(from -> !to.contains(from) && (mayWork(from) || servingNothing.containsAll(to)));
     }
 
     /**
-     * The users whom working targets lose to avoided ones that serve nothing, less those whom the write rescues in any region. From 90 % on a
-     * working CDN and 10 % on a dead one, to 82 % on the dead one and 18 % on an origin, that is 72 %.
+     * How many more requests would fail, less those that the write rescues in any region. From 90 % on
+     * a working CDN and 10 % on a dead one, to 82 % on the dead one and 18 % on an origin, that is 72 %. Only users of working targets can
+     * be harmed: those of a removed CDN cannot stay.
      */
     private double harmedBp(Map<TargetStates.Key, Integer> gainsBp) {
-        double toDead = sumOfGains(gainsBp, key -> avoided.contains(key) && servingNothing.contains(key));
-        return Math.min(toDead, -sumOfGains(gainsBp, this::mayWork));
-    }
-
-    private double sumOfGains(Map<TargetStates.Key, Integer> gainsBp, Predicate<TargetStates.Key> which) {
-        return gainsBp.entrySet().stream()
-                .filter(gain -> which.test(gain.getKey()))
-                .mapToDouble(gain ->
-                        gain.getValue() * users.getOrDefault(gain.getKey().region(), 0.0))
-                .sum();
+        double failingBp = 0;
+        double workingBp = 0;
+        for (Map.Entry<TargetStates.Key, Integer> gain : gainsBp.entrySet()) {
+            TargetStates.Key target = gain.getKey();
+            double usersBp = gain.getValue() * users.getOrDefault(target.region(), 0.0);
+            // An operator may have pinned users to a target that was known to fail.
+            if (usersBp < 0 || avoided.contains(target) || mayWork(target)) {
+                failingBp += usersBp * failureRatios.getOrDefault(target, 0.0);
+            }
+            if (mayWork(target)) {
+                workingBp += usersBp;
+            }
+        }
+        return Math.min(failingBp, -workingBp);
     }
 
     private boolean mayWork(TargetStates.Key target) {

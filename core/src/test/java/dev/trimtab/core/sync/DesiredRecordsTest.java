@@ -52,7 +52,12 @@ class DesiredRecordsTest {
                 false,
                 Optional.of(Instant.EPOCH),
                 new UnverifiedTargets(
-                        new TreeMap<>(), new TreeMap<>(Map.of(RegionId.DEFAULT, bad)), Set.of(), Set.of(), Map.of()),
+                        new TreeMap<>(),
+                        new TreeMap<>(Map.of(RegionId.DEFAULT, bad)),
+                        Set.of(),
+                        Set.of(),
+                        Map.of(),
+                        Map.of()),
                 PublishSpec.Drift.CORRECT,
                 new TreeMap<>(),
                 true);

@@ -331,6 +331,7 @@ class SyncDecisionProperties {
                             new TreeMap<>(Map.of(RegionId.DEFAULT, failing)),
                             Set.of(),
                             Set.of(),
+                            Map.of(),
                             Map.of()),
                     any(PublishSpec.Drift.values()),
                     random.nextBoolean()

@@ -520,4 +520,38 @@ class DelayedWritesTest {
                 """.formatted(usersInDefault, 100 - usersInDefault)))
                 .containsEntry("a", expectedBp);
     }
+
+    @Test
+    void a_provider_that_is_behind_follows_no_pin_to_a_cdn_that_fails_most_requests_now() {
+        assertThat(lastSharesAt("dns2", """
+                edge a weight=90
+                edge b weight=10
+                edge c
+                provider dns1 powerdns
+                provider dns2 powerdns
+                1m api dns2 fails
+                2m pin p * b=95%,c=5% until 1h
+                4m fail b 70% *
+                8m api dns2 works
+                end 12m
+                """)).containsEntry("a", 9_000);
+    }
+
+    @Test
+    void a_provider_that_is_behind_takes_a_plan_that_ends_more_errors_than_it_causes() {
+        assertThat(lastSharesAt("dns2", """
+                region default 88%
+                region de 12%
+                edge a weight=99
+                edge b weight=1
+                provider dns1 powerdns
+                provider dns2 powerdns
+                1m api dns2 fails
+                2m pin p de b=100% until 1h
+                4m fail b 100% de
+                5m fail a 22% default
+                8m api dns2 works
+                end 25m
+                """).get("b")).isGreaterThan(5_000);
+    }
 }
