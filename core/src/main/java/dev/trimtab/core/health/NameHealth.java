@@ -14,8 +14,8 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalDouble;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
@@ -108,7 +108,8 @@ public final class NameHealth {
                             evaluateAll.apply(voting),
                             before,
                             cdn -> hasUsers.test(region, cdn) && spec.cdn(cdn).usableShareBp() == Shares.WHOLE,
-                            OwnAndAllAgents.partOfOwnUsers(spec, regions))
+                            OwnAndAllAgents.partsOfUsers(spec, regions),
+                            evaluate)
                     : evaluateAll.apply(own);
             TreeMap<CdnId, Baseline> learned = new TreeMap<>();
             for (TargetEvaluation evaluation : evaluations) {
@@ -141,13 +142,17 @@ public final class NameHealth {
             List<TargetEvaluation> all,
             SortedMap<CdnId, Verdict> before,
             Predicate<CdnId> inUseWithoutLimit,
-            OptionalDouble ownPart) {
+            Map<RegionId, Double> parts,
+            BiFunction<CdnId, List<CheckView>, TargetEvaluation> evaluate) {
         List<OwnAndAllAgents> targets = IntStream.range(0, own.size())
-                .mapToObj(i -> new OwnAndAllAgents(
-                        own.get(i),
-                        all.get(i),
-                        all.get(i).edge() || inUseWithoutLimit.test(all.get(i).cdn()),
-                        ownPart))
+                .mapToObj(i -> {
+                    TargetEvaluation byAll = all.get(i);
+                    Function<RegionId, TargetEvaluation> evaluateIn = region -> evaluate.apply(
+                            byAll.cdn(),
+                            from(byAll.checks(), vantage -> vantage.region().equals(region)));
+                    boolean alternative = byAll.edge() || inUseWithoutLimit.test(byAll.cdn());
+                    return OwnAndAllAgents.of(own.get(i), byAll, alternative, parts, evaluateIn);
+                })
                 .toList();
         return targets.stream()
                 .map(target -> target.deciding(targets, before.get(target.own().cdn())))

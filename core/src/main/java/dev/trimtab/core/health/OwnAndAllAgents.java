@@ -3,7 +3,10 @@ package dev.trimtab.core.health;
 import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.spec.Spec;
 import java.util.List;
-import java.util.OptionalDouble;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,17 +16,52 @@ import org.jspecify.annotations.Nullable;
  * errors of the others count only beside an alternative that fails far less: without one, the target may be the best there is.
  *
  * @param alternative whether it is an edge, or an origin that has users and no limit on its share
- * @param ownPart see {@link #partOfOwnUsers}
+ * @param failingForUsers the part of the users' requests that failed in the window. Without their configured parts, each probe counts equally
+ * @param downElsewhere the part of the users who are in other regions with a lasting outage; 0 without configured parts
  */
-record OwnAndAllAgents(TargetEvaluation own, TargetEvaluation all, boolean alternative, OptionalDouble ownPart) {
-    /** Of all who get the answer of {@code default}, the part that is in that region itself; empty when that is not configured. */
-    static OptionalDouble partOfOwnUsers(Spec spec, List<RegionId> steered) {
-        double near = spec.usersBp(RegionId.DEFAULT);
-        int others = spec.regions().keySet().stream()
-                .filter(region -> !steered.contains(region))
-                .mapToInt(spec::usersBp)
-                .sum();
-        return near > 0 && others > 0 ? OptionalDouble.of(near / (near + others)) : OptionalDouble.empty();
+record OwnAndAllAgents(
+        TargetEvaluation own, TargetEvaluation all, boolean alternative, double failingForUsers, double downElsewhere) {
+    /** An outage for more than this part of the users counts, although fewer than half of the networks see it. */
+    private static final double MANY_USERS = 0.25;
+
+    /** How the users who get the answer of {@code default} are divided among regions; empty unless it and others have configured parts. */
+    static Map<RegionId, Double> partsOfUsers(Spec spec, List<RegionId> steered) {
+        List<RegionId> served = spec.regions().keySet().stream()
+                .filter(region -> spec.usersBp(region) > 0)
+                .filter(region -> region.equals(RegionId.DEFAULT) || !steered.contains(region))
+                .toList();
+        return served.contains(RegionId.DEFAULT) && served.size() > 1
+                ? new TreeMap<>(served.stream()
+                        .collect(Collectors.toMap(region -> region, region -> spec.usersShare(served, region))))
+                : Map.of();
+    }
+
+    /**
+     * @param parts see {@link #partsOfUsers}
+     * @param evaluateIn evaluates the target by the agents of one region
+     */
+    static OwnAndAllAgents of(
+            TargetEvaluation own,
+            TargetEvaluation all,
+            boolean alternative,
+            Map<RegionId, Double> parts,
+            Function<RegionId, TargetEvaluation> evaluateIn) {
+        ProbeCounts everywhere = all.evidence().window();
+        if (everywhere.failed() == 0) {
+            return new OwnAndAllAgents(own, all, alternative, 0, 0);
+        }
+        double probed = 0;
+        double failing = 0;
+        double down = 0;
+        for (Map.Entry<RegionId, Double> part : parts.entrySet()) {
+            boolean elsewhere = !part.getKey().equals(RegionId.DEFAULT);
+            TargetEvaluation there = elsewhere ? evaluateIn.apply(part.getKey()) : own;
+            ProbeCounts window = there.evidence().window();
+            probed += window.probes() > 0 ? part.getValue() : 0;
+            failing += window.ratio() * part.getValue();
+            down += elsewhere && there.downInHalfOfNetworks() ? part.getValue() : 0;
+        }
+        return new OwnAndAllAgents(own, all, alternative, probed > 0 ? failing / probed : everywhere.ratio(), down);
     }
 
     /**
@@ -41,15 +79,26 @@ record OwnAndAllAgents(TargetEvaluation own, TargetEvaluation all, boolean alter
                 .filter(other -> other.alternative && other.all.state().usable())
                 .toList();
         if (partialFaultContinues(last)) {
-            return usable.stream().anyMatch(other -> other.failingForUsers() < failingForUsers());
+            return usable.stream().anyMatch(other -> other.failingForUsers < failingForUsers);
         }
         if (all.downInHalfOfNetworks()) {
             return usable.stream().anyMatch(other -> other.replaces(this));
+        }
+        if (downElsewhere > MANY_USERS && allOthersReplace(usable)) {
+            return true;
         }
         return partialFaultBegins()
                 && usable.stream()
                         .anyMatch(other -> other.replaces(this)
                                 && other.own.evidence().window().failed() == 0);
+    }
+
+    /** One good alternative does not suffice: the planner may choose another, whose errors the own agents do not see either. */
+    private boolean allOthersReplace(List<OwnAndAllAgents> usable) {
+        List<OwnAndAllAgents> others = usable.stream()
+                .filter(other -> !other.all.cdn().equals(all.cdn()))
+                .toList();
+        return !others.isEmpty() && others.stream().allMatch(other -> other.replaces(this));
     }
 
     /** Whether half of the networks see errors, more than in a brownout, and the own agents see far fewer. */
@@ -66,24 +115,12 @@ record OwnAndAllAgents(TargetEvaluation own, TargetEvaluation all, boolean alter
                 && last.state() == Verdict.State.DEGRADED
                 && last.votes().size() > own.votes().size()
                 && all.downOrPartlyFailing()
-                && failingForUsers() > own.evidence().window().ratio();
+                && failingForUsers > own.evidence().window().ratio();
     }
 
     /** Whether it has at most a brownout, and fails less than half as often as another target. */
     private boolean replaces(OwnAndAllAgents failing) {
         return all.evidence().window().ratio() < TargetEvaluation.BROWNOUT_RATIO_MAX
-                && failingForUsers() < failing.failingForUsers() / 2;
-    }
-
-    /** The part of the users' requests that failed in the window. Without their configured parts, each probe counts equally. */
-    private double failingForUsers() {
-        ProbeCounts near = own.evidence().window();
-        ProbeCounts everywhere = all.evidence().window();
-        double otherProbes = everywhere.probes() - near.probes();
-        if (ownPart.isEmpty() || near.probes() == 0 || otherProbes <= 0) {
-            return everywhere.ratio();
-        }
-        double elsewhere = Math.clamp((everywhere.failed() - near.failed()) / otherProbes, 0, 1);
-        return ownPart.getAsDouble() * near.ratio() + (1 - ownPart.getAsDouble()) * elsewhere;
+                && failingForUsers < failing.failingForUsers / 2;
     }
 }

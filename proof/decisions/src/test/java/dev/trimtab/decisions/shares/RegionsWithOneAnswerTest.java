@@ -7,9 +7,10 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A CDN is down for half of the users, in a region that gets the same answer as {@code default}. */
+/** A CDN is down in some of the regions that all get the answer of {@code default}. */
 @Tag("slow")
 class RegionsWithOneAnswerTest {
     private static final String A_DOWN_IN_DE = """
@@ -78,6 +79,42 @@ class RegionsWithOneAnswerTest {
                 5m fail b 100% *
                 end 7m
                 """)).containsExactly("a", "b", "a");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            1m fail a 100% de                                           | a,b
+            1m fail a 100% *;5m fail a 0% default,fr                    | a,b
+            1m fail b 100% de;5m weight b 90                            | a
+            edge c;1m fail b 100% de;5m fail a 100% *                   | a,c
+            1m fail a 100% fr                                           | a
+            """)
+    void an_outage_in_one_of_three_regions_counts_by_its_users(String events, String expected) {
+        assertThat(answersIn("""
+                region default 20%
+                region de 70%
+                region fr 10%
+                provider dns1 rfc2136
+                edge a weight=60
+                edge b weight=40
+                end 40m
+                """ + events.replace(';', '\n'))).containsExactly(expected.split(","));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "edge c capacity=10%"})
+    void users_do_not_leave_an_outage_in_a_small_region_for_errors_in_a_large_one(String third) {
+        assertThat(answersIn("""
+                region default 10%
+                region de 30%
+                region fr 60%
+                provider dns1 rfc2136
+                edge a weight=60
+                edge b weight=40
+                1m fail b 70% fr
+                5m fail a 100% de
+                end 20m
+                """ + third)).containsExactly("a");
     }
 
     private static List<String> answers(String more) {
