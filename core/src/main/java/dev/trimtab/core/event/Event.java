@@ -73,7 +73,7 @@ public record Event(
         PROVIDERS_APART(
                 "provider.divergence",
                 Severity.ALARM,
-                "The providers of a name have held different plans for longer than allowed"),
+                "The providers of a name have not confirmed the same plan in time"),
         PROVIDER_RECOVERED(
                 "provider.recovered",
                 Severity.NOTICE,
