@@ -32,8 +32,8 @@ import dev.trimtab.core.spec.PublishSpec;
 import dev.trimtab.core.spec.Spec;
 import dev.trimtab.core.sync.DesiredRecords;
 import dev.trimtab.core.sync.Synchronizer;
+import dev.trimtab.core.sync.TargetRisks;
 import dev.trimtab.core.sync.TestWrites;
-import dev.trimtab.core.sync.UnverifiedTargets;
 import dev.trimtab.fake.FakeDnsProvider;
 import dev.trimtab.fake.FakeLeadership;
 import java.time.Duration;
@@ -254,7 +254,7 @@ class WaitingSyncTest {
                 DesiredRecords.Access.WRITE,
                 move == Move.OPERATOR,
                 Optional.of(START),
-                UnverifiedTargets.NONE,
+                TargetRisks.NONE,
                 PublishSpec.Drift.CORRECT,
                 new TreeMap<>(),
                 true);

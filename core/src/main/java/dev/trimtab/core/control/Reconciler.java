@@ -30,7 +30,7 @@ import dev.trimtab.core.spec.Spec;
 import dev.trimtab.core.sync.DesiredRecords;
 import dev.trimtab.core.sync.ProviderRecords;
 import dev.trimtab.core.sync.Synchronizer;
-import dev.trimtab.core.sync.UnverifiedTargets;
+import dev.trimtab.core.sync.TargetRisks;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -301,7 +301,7 @@ public final class Reconciler {
 
     private static DesiredRecords desired(Candidate candidate, NameState state, Publication publication) {
         StepInput input = candidate.input();
-        UnverifiedTargets targets = UnverifiedTargets.of(candidate.outcome().situation());
+        TargetRisks targets = TargetRisks.of(candidate.outcome().situation());
         boolean byOperator = byOperator(input, state, publication);
         boolean mayArriveLate = input.now().isBefore(publication.at().plus(Synchronizer.LATE_MAX));
         return new DesiredRecords(

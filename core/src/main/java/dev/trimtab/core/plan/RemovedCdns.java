@@ -102,7 +102,7 @@ public record RemovedCdns(Situation situation, CapacityLimits limits, BiConsumer
         return writable.isEmpty() ? all : writable;
     }
 
-    /** Such an address would hold the write of the whole plan, see {@code UnverifiedTargets}. */
+    /** Such an address would hold the write of the whole plan, see {@code TargetRisks}. */
     private boolean newAndFailing(Target to) {
         List<Target> everywhere = to.inAllRegions().toList();
         boolean worksNowhere = everywhere.stream().noneMatch(Target::usable)

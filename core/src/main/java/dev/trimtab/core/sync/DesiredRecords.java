@@ -46,7 +46,7 @@ public record DesiredRecords(
         Access access,
         boolean byOperator,
         Optional<Instant> evidenceAt,
-        UnverifiedTargets targets,
+        TargetRisks targets,
         PublishSpec.Drift driftPolicy,
         SortedMap<ProviderId, DriftDecision> drift,
         boolean settled) {
@@ -140,7 +140,7 @@ public record DesiredRecords(
     }
 
     /**
-     * Why a change waits: it would move users to targets that are {@link UnverifiedTargets#avoided}. A
+     * Why a change waits: it would move users to targets that are {@link TargetRisks#avoided}. A
      * drain, a pin or the mode may keep a plan that is older than a fault. A provider that is behind, or another writer, then serves users
      * better. Empty records and unknown addresses are always replaced, because no target loses users then.
      */

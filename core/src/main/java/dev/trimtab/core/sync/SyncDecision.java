@@ -174,7 +174,7 @@ record SyncDecision(
     /** May these records be changed in this way? */
     private Next change(Change change) {
         Snapshot held = change.from();
-        Optional<String> unverified = UnverifiedTargets.among(wanted(), held, before.held(), desired);
+        Optional<String> unverified = TargetRisks.unverifiedAnswer(wanted(), held, before.held(), desired);
         if (unverified.isPresent()) {
             // Only new probe results or a new configuration can change this, so the retry is slow.
             return waits(RETRY_MAX, provider() + ": " + unverified.get());

@@ -39,8 +39,8 @@ import dev.trimtab.core.spec.NameSpec;
 import dev.trimtab.core.spec.PublishSpec;
 import dev.trimtab.core.sync.DesiredRecords;
 import dev.trimtab.core.sync.Synchronizer;
+import dev.trimtab.core.sync.TargetRisks;
 import dev.trimtab.core.sync.TestWrites;
-import dev.trimtab.core.sync.UnverifiedTargets;
 import dev.trimtab.fake.FakeDnsProvider;
 import dev.trimtab.fake.FakeLeadership;
 import java.lang.reflect.Proxy;
@@ -255,7 +255,7 @@ class ProviderAcceptanceTest {
                 DesiredRecords.Access.WRITE,
                 byOperator,
                 evidenceAt,
-                UnverifiedTargets.NONE,
+                TargetRisks.NONE,
                 PublishSpec.Drift.CORRECT,
                 new TreeMap<>(),
                 true);

@@ -51,7 +51,7 @@ class DesiredRecordsTest {
                 DesiredRecords.Access.WRITE,
                 false,
                 Optional.of(Instant.EPOCH),
-                new UnverifiedTargets(
+                new TargetRisks(
                         new TreeMap<>(),
                         new TreeMap<>(Map.of(RegionId.DEFAULT, bad)),
                         Set.of(),

@@ -326,7 +326,7 @@ class SyncDecisionProperties {
                     random.nextInt(6) == 0 ? DesiredRecords.Access.READ_ONLY : DesiredRecords.Access.WRITE,
                     byOperator,
                     usually(() -> NOW.minusMillis(random.nextInt(6_000))),
-                    new UnverifiedTargets(
+                    new TargetRisks(
                             new TreeMap<>(),
                             new TreeMap<>(Map.of(RegionId.DEFAULT, failing)),
                             Set.of(),

@@ -139,7 +139,7 @@ class SyncDecisionTest {
                 DesiredRecords.Access.WRITE,
                 byOperator,
                 evidenceAt,
-                UnverifiedTargets.NONE,
+                TargetRisks.NONE,
                 PublishSpec.Drift.CORRECT,
                 new TreeMap<>(),
                 true);

@@ -24,9 +24,13 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * The CDNs that fail or are not known to work when a plan is made, by region. Protects against wrong addresses in a new
- * configuration: present answers are replaced by new addresses only after these were seen to work. The write of an
- * operator's drain or pin does not wait for that.
+ * The CDNs that fail or are not known to work when a plan is made, by region. Two checks before a write use them:
+ *
+ * <ul>
+ *   <li>{@link #unverifiedAnswer} protects against wrong addresses in a new configuration: they replace present answers only after they
+ *       were seen to work. The write of an operator's drain or pin does not wait for that.
+ *   <li>{@link #worse} protects against a plan that is older than a fault.
+ * </ul>
  *
  * @param doubted CDNs that fail in the region, or that work in no region as far as known; their addresses are not added
  *     to the answers there. Sorry pages have no verdict and do not count
@@ -36,7 +40,7 @@ import java.util.stream.Collectors;
  * @param failureRatios of the targets that have errors, from 0 to 1
  * @param users the part of all users that each region has, from 0 to 1
  */
-public record UnverifiedTargets(
+public record TargetRisks(
         SortedMap<RegionId, SortedSet<CdnId>> doubted,
         SortedMap<RegionId, SortedSet<CdnId>> failing,
         Set<TargetStates.Key> avoided,
@@ -47,10 +51,10 @@ public record UnverifiedTargets(
     /** A write that does some good waits only if it lets this part of all requests fail. */
     private static final int HARM_MIN_BP = 1_000;
     /** When every target works. */
-    public static final UnverifiedTargets NONE =
-            new UnverifiedTargets(new TreeMap<>(), new TreeMap<>(), Set.of(), Set.of(), Map.of(), Map.of());
+    public static final TargetRisks NONE =
+            new TargetRisks(new TreeMap<>(), new TreeMap<>(), Set.of(), Set.of(), Map.of(), Map.of());
 
-    public static UnverifiedTargets of(Situation situation) {
+    public static TargetRisks of(Situation situation) {
         NameSpec name = situation.name();
         SortedMap<RegionId, SortedMap<CdnId, Verdict>> verdicts = situation.verdicts();
         if (allWork(name, verdicts)) {
@@ -80,7 +84,7 @@ public record UnverifiedTargets(
         Map<RegionId, Double> users = situation.regions().stream()
                 .collect(Collectors.toMap(
                         region -> region, region -> situation.spec().usersShare(situation.regions(), region)));
-        return new UnverifiedTargets(
+        return new TargetRisks(
                 doubted, failing, situation.avoided(), situation.servingNothing(), situation.failureRatios(), users);
     }
 
@@ -154,7 +158,8 @@ public record UnverifiedTargets(
      *
      * @param before our records there, so that a change by another writer can be corrected
      */
-    static Optional<String> among(RecordSet wanted, Snapshot held, Optional<RecordSet> before, DesiredRecords desired) {
+    static Optional<String> unverifiedAnswer(
+            RecordSet wanted, Snapshot held, Optional<RecordSet> before, DesiredRecords desired) {
         Set<Answer> served = held.byRegion().values().stream()
                 .flatMap(List::stream)
                 .map(Snapshot.HeldAnswer::answer)
