@@ -195,13 +195,13 @@ public record BlockedFailover(
             return users.usersBp() > 0 ? users.usersBp() : users.plannedBp();
         }
 
-        /** Where DNS sends so many more users that the present share is misleading. */
-        Optional<String> growth(Instant now) {
-            int later = users.answered().asking(users.cdn());
-            return users.answered()
-                    .expires()
-                    .filter(any -> later >= users.usersBp() + GROWS_BP)
-                    .map(until -> Sentence.GROWTH.with("share", Phrases.all(later), "until", Times.of(until, now)));
+        String place() {
+            return users.name().spec().name() + " " + users.region();
+        }
+
+        /** The share that DNS gives the target; cached answers do not count. */
+        int keptBp() {
+            return users.answered().asking(users.cdn());
         }
 
         String plan() {
@@ -232,9 +232,8 @@ public record BlockedFailover(
             errors += one.users().errorsBp(round.spec());
             affected += one.shareBp();
             failed += (long) one.shareBp() * one.users().failedBp();
-            SteeredName name = one.users().name().spec().name();
-            names.add(name);
-            shares.merge(name + " " + one.users().region(), one.shareBp(), Integer::sum);
+            names.add(one.users().name().spec().name());
+            shares.merge(one.place(), one.shareBp(), Integer::sum);
             regions.add(one.users().region());
             cdns.add(one.users().cdn());
             plans.add(one.plan());
@@ -254,21 +253,27 @@ public record BlockedFailover(
                 cdns,
                 Collections.min(shares.values()),
                 Collections.max(shares.values()),
-                held.stream()
-                        .mapToInt(
-                                one -> one.users().answered().asking(one.users().cdn()))
-                        .min()
-                        .orElseThrow(),
-                held.stream()
-                        .flatMap(one -> one.growth(round.at()).stream())
-                        .findFirst()
-                        .orElse(""),
+                held.stream().mapToInt(Held::keptBp).min().orElseThrow(),
+                growth(held, Collections.max(shares.values()), round.at()),
                 affected == 0 ? Shares.WHOLE : (int) (failed / affected),
                 errors,
                 first.users().since(),
                 causes,
                 plans.size() == 1 ? plans.first() : "",
                 round.at());
+    }
+
+    /** Says so if DNS sends so many more users to the failing targets that the reported share is misleading. */
+    private static String growth(List<Held> held, int reportedBp, Instant now) {
+        int later = Collections.max(held.stream()
+                .collect(Collectors.groupingBy(Held::place, Collectors.summingInt(Held::keptBp)))
+                .values());
+        return held.stream()
+                .flatMap(one -> one.users().answered().expires().stream())
+                .max(Comparator.naturalOrder())
+                .filter(any -> later >= reportedBp + GROWS_BP)
+                .map(until -> Sentence.GROWTH.with("share", Phrases.all(later), "until", Times.of(until, now)))
+                .orElse("");
     }
 
     /** Whether this pages an operator. */

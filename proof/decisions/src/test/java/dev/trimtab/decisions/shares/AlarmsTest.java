@@ -53,6 +53,30 @@ class AlarmsTest {
     }
 
     @Test
+    void an_alarm_announces_no_growth_to_the_share_that_it_reports() {
+        assertThat(alarms("""
+                edge a weight=50
+                edge b weight=50
+                1m fail b 100% *
+                5m pin p1 * a=70%,b=30% until 20m
+                end 6m
+                """)).contains("30 % of the users of www.steer.example.com get errors: b has failed");
+    }
+
+    @Test
+    void an_alarm_announces_no_growth_for_users_who_move_between_dead_edges() {
+        assertThat(alarms("""
+                edge a weight=40
+                edge b weight=40
+                edge c weight=20
+                1m pin p1 * a=70%,b=10%,c=20% until 20m
+                1m fail a 100% *
+                1m fail b 100% *
+                end 2m
+                """)).contains("80 % of the users of www.steer.example.com get errors: a, b have failed");
+    }
+
+    @Test
     void a_refused_pin_is_not_blamed_for_users_on_a_dead_edge() {
         assertThat(alarms("""
                 edge a
