@@ -14,9 +14,11 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The others can complete a quorum or show an outage. Otherwise the own agents decide, because most users may be near them. Many
  * errors of the others count only beside an alternative that fails far less: without one, the target may be the best there is.
+ * An outage that fewer than half of the networks see counts if it hits many users and all other targets fail far less.
  *
  * @param alternative whether it is an edge, or an origin that has users and no limit on its share
- * @param failingForUsers the part of the users' requests that failed in the window. Without their configured parts, each probe counts equally
+ * @param failingForUsers the part of the users' requests that failed in the window, in the regions with a configured part.
+ *     Without such parts, each probe counts equally
  * @param downElsewhere the part of the users who are in other regions with a lasting outage; 0 without configured parts
  */
 record OwnAndAllAgents(
@@ -84,7 +86,7 @@ record OwnAndAllAgents(
         if (all.downInHalfOfNetworks()) {
             return usable.stream().anyMatch(other -> other.replaces(this));
         }
-        if (downElsewhere > MANY_USERS && allOthersReplace(usable)) {
+        if (downElsewhere > MANY_USERS && allOthersReplace(targets)) {
             return true;
         }
         return partialFaultBegins()
@@ -93,12 +95,16 @@ record OwnAndAllAgents(
                                 && other.own.evidence().window().failed() == 0);
     }
 
-    /** One good alternative does not suffice: the planner may choose another, whose errors the own agents do not see either. */
-    private boolean allOthersReplace(List<OwnAndAllAgents> usable) {
-        List<OwnAndAllAgents> others = usable.stream()
-                .filter(other -> !other.all.cdn().equals(all.cdn()))
+    /**
+     * One good alternative does not suffice: the planner may choose any usable target, also an origin without users, and the own
+     * agents do not see its errors either.
+     */
+    private boolean allOthersReplace(List<OwnAndAllAgents> targets) {
+        List<OwnAndAllAgents> others = targets.stream()
+                .filter(other -> other.all.state().usable() && !other.all.cdn().equals(all.cdn()))
                 .toList();
-        return !others.isEmpty() && others.stream().allMatch(other -> other.replaces(this));
+        return others.stream().anyMatch(OwnAndAllAgents::alternative)
+                && others.stream().allMatch(other -> other.replaces(this));
     }
 
     /** Whether half of the networks see errors, more than in a brownout, and the own agents see far fewer. */

@@ -117,6 +117,23 @@ class RegionsWithOneAnswerTest {
                 """ + third)).containsExactly("a");
     }
 
+    @Test
+    void an_outage_in_one_region_does_not_rank_an_edge_below_an_origin_that_is_down_for_more_users() {
+        assertThat(answersIn("""
+                region default 10%
+                region de 30%
+                region fr 60%
+                provider dns1 rfc2136
+                edge a weight=60
+                edge b weight=40
+                origin o
+                1m fail b 100% de
+                1m fail o 100% fr
+                5m fail a 100% default
+                end 30m
+                """)).containsExactly("a", "b");
+    }
+
     private static List<String> answers(String more) {
         return answersIn(A_DOWN_IN_DE + more);
     }
