@@ -25,6 +25,7 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -195,7 +196,7 @@ public record BlockedFailover(
             return users.usersBp() > 0 ? users.usersBp() : users.plannedBp();
         }
 
-        String place() {
+        String nameAndRegion() {
             return users.name().spec().name() + " " + users.region();
         }
 
@@ -233,7 +234,7 @@ public record BlockedFailover(
             affected += one.shareBp();
             failed += (long) one.shareBp() * one.users().failedBp();
             names.add(one.users().name().spec().name());
-            shares.merge(one.place(), one.shareBp(), Integer::sum);
+            shares.merge(one.nameAndRegion(), one.shareBp(), Integer::sum);
             regions.add(one.users().region());
             cdns.add(one.users().cdn());
             plans.add(one.plan());
@@ -265,12 +266,14 @@ public record BlockedFailover(
 
     /** Says so if DNS sends so many more users to the failing targets that the reported share is misleading. */
     private static String growth(List<Held> held, int reportedBp, Instant now) {
-        int later = Collections.max(held.stream()
-                .collect(Collectors.groupingBy(Held::place, Collectors.summingInt(Held::keptBp)))
-                .values());
-        return held.stream()
-                .flatMap(one -> one.users().answered().expires().stream())
-                .max(Comparator.naturalOrder())
+        Map<String, Integer> kept =
+                held.stream().collect(Collectors.groupingBy(Held::nameAndRegion, Collectors.summingInt(Held::keptBp)));
+        ToIntFunction<Held> keptThere = one -> kept.getOrDefault(one.nameAndRegion(), 0);
+        Held most = Collections.max(held, Comparator.comparingInt(keptThere));
+        int later = keptThere.applyAsInt(most);
+        return most.users()
+                .answered()
+                .expires()
                 .filter(any -> later >= reportedBp + GROWS_BP)
                 .map(until -> Sentence.GROWTH.with("share", Phrases.all(later), "until", Times.of(until, now)))
                 .orElse("");
