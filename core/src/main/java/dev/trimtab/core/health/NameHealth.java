@@ -108,7 +108,7 @@ public final class NameHealth {
                             evaluateAll.apply(voting),
                             before,
                             cdn -> hasUsers.test(region, cdn) && spec.cdn(cdn).usableShareBp() == Shares.WHOLE,
-                            OwnAndAllAgents.partsOfUsers(spec, regions),
+                            OwnAndAllAgents.partsOfUsers(spec, voters),
                             evaluate)
                     : evaluateAll.apply(own);
             TreeMap<CdnId, Baseline> learned = new TreeMap<>();

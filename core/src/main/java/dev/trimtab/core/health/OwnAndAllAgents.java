@@ -2,6 +2,7 @@ package dev.trimtab.core.health;
 
 import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.spec.Spec;
+import dev.trimtab.core.spec.Voters;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -27,10 +28,10 @@ record OwnAndAllAgents(
     private static final double MANY_USERS = 0.25;
 
     /** How the users who get the answer of {@code default} are divided among regions; empty unless it and others have configured parts. */
-    static Map<RegionId, Double> partsOfUsers(Spec spec, List<RegionId> steered) {
+    static Map<RegionId, Double> partsOfUsers(Spec spec, Voters ofDefault) {
         List<RegionId> served = spec.regions().keySet().stream()
                 .filter(region -> spec.usersBp(region) > 0)
-                .filter(region -> region.equals(RegionId.DEFAULT) || !steered.contains(region))
+                .filter(ofDefault::serves)
                 .toList();
         return served.contains(RegionId.DEFAULT) && served.size() > 1
                 ? new TreeMap<>(served.stream()

@@ -31,6 +31,11 @@ public record Voters(RegionId region, List<RegionId> steered) {
 
     /** Whether the users near an agent get the shares of this region. */
     public boolean represents(VantageSpec vantage) {
-        return isOwn(vantage) || (region.equals(RegionId.DEFAULT) && !steered.contains(vantage.region()));
+        return serves(vantage.region());
+    }
+
+    /** Whether the users in a configured region get the shares of this one. */
+    public boolean serves(RegionId configured) {
+        return configured.equals(region) || (region.equals(RegionId.DEFAULT) && !steered.contains(configured));
     }
 }
