@@ -21,6 +21,14 @@ class RegionsWithOneAnswerTest {
             1m fail a 100% de
             end 1h
             """;
+    private static final String MOST_USERS_IN_FR = """
+            region default 10%
+            region de 30%
+            region fr 60%
+            provider dns1 rfc2136
+            edge a weight=60
+            edge b weight=40
+            """;
 
     @ParameterizedTest
     @ValueSource(strings = {"", "10m restart", "2m fail a 80% de"})
@@ -104,13 +112,7 @@ class RegionsWithOneAnswerTest {
     @ParameterizedTest
     @ValueSource(strings = {"", "edge c capacity=10%"})
     void users_do_not_leave_an_outage_in_a_small_region_for_errors_in_a_large_one(String third) {
-        assertThat(answersIn("""
-                region default 10%
-                region de 30%
-                region fr 60%
-                provider dns1 rfc2136
-                edge a weight=60
-                edge b weight=40
+        assertThat(answersIn(MOST_USERS_IN_FR + """
                 1m fail b 70% fr
                 5m fail a 100% de
                 end 20m
@@ -119,13 +121,7 @@ class RegionsWithOneAnswerTest {
 
     @Test
     void an_outage_in_one_region_does_not_rank_an_edge_below_an_origin_that_is_down_for_more_users() {
-        assertThat(answersIn("""
-                region default 10%
-                region de 30%
-                region fr 60%
-                provider dns1 rfc2136
-                edge a weight=60
-                edge b weight=40
+        assertThat(answersIn(MOST_USERS_IN_FR + """
                 origin o
                 1m fail b 100% de
                 1m fail o 100% fr
