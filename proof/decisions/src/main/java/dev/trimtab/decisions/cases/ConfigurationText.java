@@ -97,7 +97,8 @@ final class ConfigurationText {
     private static void name(Configuration configuration, String name, List<String> lines) {
         lines.add("  - name: " + name + ".steer.example.com");
         lines.add("    probes: " + configuration.settings().probeNames());
-        lines.add("    regions: [" + String.join(", ", configuration.regionNames()) + "]");
+        lines.add("    regions: "
+                + (configuration.settings().unsteered() ? List.of(Cdn.DEFAULT) : configuration.regionNames()));
         settings(configuration.settings(), lines);
         lines.add("    fallbackOrder: " + fallbackOrder(configuration));
         lines.add("    targets:");

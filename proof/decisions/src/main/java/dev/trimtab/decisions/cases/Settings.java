@@ -17,6 +17,7 @@ import java.util.stream.IntStream;
  * @param probes how many pages are probed
  * @param scheduled whether the product's scheduler starts the probes; otherwise all run at the same second
  * @param timeouts whether scheduled probes that fail get no answer instead of an error
+ * @param unsteered whether all regions get the shares of {@code default}
  */
 public record Settings(
         int interval,
@@ -35,14 +36,15 @@ public record Settings(
         int networks,
         int probes,
         boolean scheduled,
-        boolean timeouts) {
+        boolean timeouts,
+        boolean unsteered) {
     /** The product's defaults, with a shorter {@code holdDownMax}, so that a case has an end. */
     public static final Settings DEFAULT =
-            new Settings(10, 30, 1_200, 2_400, 1, 10, 300, 10, 18, "auto", "auto", 0, 0, 3, 1, false, false);
+            new Settings(10, 30, 1_200, 2_400, 1, 10, 300, 10, 18, "auto", "auto", 0, 0, 3, 1, false, false, false);
 
     /** Short pauses: many returns within an hour. */
     public static final Settings FAST =
-            new Settings(10, 30, 120, 480, 5, 20, 30, 20, 1_000, "auto", "auto", 0, 0, 3, 1, false, false);
+            new Settings(10, 30, 120, 480, 5, 20, 30, 20, 1_000, "auto", "auto", 0, 0, 3, 1, false, false, false);
 
     private static final ObjectMapper JSON = new ObjectMapper();
 
