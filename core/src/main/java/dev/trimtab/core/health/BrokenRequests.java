@@ -3,6 +3,8 @@ package dev.trimtab.core.health;
 import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.observe.CheckId;
 import dev.trimtab.core.spec.ProbeKind;
+import dev.trimtab.core.spec.VantageSpec;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -10,6 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * Requests that fail at every target, such as the probe of a page that was deleted. They make all targets fail, which raises an
@@ -42,7 +45,7 @@ final class BrokenRequests {
             }
         }
         Set<CheckId.Request> broken = broken(evaluations);
-        if (broken.isEmpty()) {
+        if (broken.isEmpty() || !downForSameAgents(evaluations)) {
             return evaluations;
         }
         List<Candidate> all = evaluations.stream()
@@ -104,6 +107,15 @@ final class BrokenRequests {
                         .allMatch(page -> page.getValue().ratio()
                                 >= after.getOrDefault(page.getKey(), ProbeCounts.NONE)
                                         .ratio());
+    }
+
+    /** Whether the targets that are down can be compared: not if the agents of different regions say so. */
+    private static boolean downForSameAgents(List<TargetEvaluation> targets) {
+        List<Set<VantageSpec>> agents = targets.stream()
+                .filter(target -> target.state() == Verdict.State.UNHEALTHY)
+                .map(target -> target.checks().stream().map(CheckView::vantage).collect(Collectors.toSet()))
+                .toList();
+        return agents.stream().noneMatch(one -> agents.stream().anyMatch(other -> Collections.disjoint(one, other)));
     }
 
     private static double failedRatio(Map<CheckId.Request, ProbeCounts> byRequest) {

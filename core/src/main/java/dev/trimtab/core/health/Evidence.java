@@ -2,6 +2,7 @@ package dev.trimtab.core.health;
 
 import dev.trimtab.core.name.Network;
 import java.util.Collections;
+import java.util.Optional;
 import java.util.SortedMap;
 
 /**
@@ -24,6 +25,8 @@ import java.util.SortedMap;
  *     explain, and still do
  * @param freshTrimmed {@code fresh}, with the worst networks counted as in {@code trimmed}
  * @param passedInARow the newest probes, as many of every check, among which none failed
+ * @param users for all regions that get this answer, while the other numbers may come from some of them. Empty if it is the answer of
+ *     one region, or if their {@code users} are not configured
  */
 public record Evidence(
         ProbeCounts last,
@@ -38,7 +41,8 @@ public record Evidence(
         int medianMillis,
         SortedMap<Network, ProbeCounts> failingNetworks,
         ProbeCounts freshTrimmed,
-        int passedInARow) {
+        int passedInARow,
+        Optional<AffectedUsers> users) {
     /** Baseline of a target without history. */
     public static final double BASELINE_START = 0.002;
 
@@ -83,10 +87,19 @@ public record Evidence(
                 fastestMillis,
                 Collections.emptySortedMap(),
                 fresh,
-                present.failed() == 0 ? present.probes() : 0);
+                present.failed() == 0 ? present.probes() : 0,
+                Optional.empty());
     }
 
     Evidence withLatencyFactor(double factor) {
+        return copy(factor, users);
+    }
+
+    Evidence with(AffectedUsers affected) {
+        return copy(latencyFactor, Optional.of(affected));
+    }
+
+    private Evidence copy(double factor, Optional<AffectedUsers> affected) {
         return new Evidence(
                 last,
                 present,
@@ -100,7 +113,8 @@ public record Evidence(
                 medianMillis,
                 failingNetworks,
                 freshTrimmed,
-                passedInARow);
+                passedInARow,
+                affected);
     }
 
     /** Whether an outage ended so recently that {@link #present} reaches back to it. */

@@ -11,6 +11,7 @@ import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -304,7 +305,8 @@ final class FailureStats {
                 (int) Math.round(median(network -> network.medianMillis / network.millisCount)),
                 window.failed == 0 ? Collections.emptySortedMap() : failingNetworks(),
                 capped(trim, fresh),
-                reportingChecks * passedInARow);
+                reportingChecks * passedInARow,
+                Optional.empty());
     }
 
     /** The probes of the window, with outages. The {@code trim} worst networks count as no worse than the next. */

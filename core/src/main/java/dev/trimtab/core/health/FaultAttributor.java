@@ -3,6 +3,7 @@ package dev.trimtab.core.health;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.function.Function;
 
 /** Decides where a fault lies by comparing all targets of a name in one region. */
@@ -33,7 +34,11 @@ final class FaultAttributor {
     private final List<TargetEvaluation> edges;
     private final List<TargetEvaluation> origins;
 
-    FaultAttributor(List<TargetEvaluation> evaluations) {
+    private final Function<TargetEvaluation, Optional<AffectedUsers>> affected;
+
+    /** @param affected see {@link Evidence#users} */
+    FaultAttributor(List<TargetEvaluation> evaluations, Function<TargetEvaluation, Optional<AffectedUsers>> affected) {
+        this.affected = affected;
         this.all = evaluations.stream()
                 .filter(one -> one.probed() && !one.failsAtGate())
                 .toList();
@@ -144,7 +149,19 @@ final class FaultAttributor {
      */
     private boolean hasOwnFault(TargetEvaluation edge) {
         List<TargetEvaluation> others = edge.evidence().window().nearlyAllFailed() ? all : edges;
-        return hasOwnOutage(edge) || others.stream().anyMatch(other -> other.known() && failsFarMore(edge, other));
+        return hasOwnOutage(edge)
+                || failsForMoreUsers(edge)
+                || others.stream().anyMatch(other -> other.known() && failsFarMore(edge, other));
+    }
+
+    /** Whether another edge has only a regional outage, and serves clearly more users. Its evaluation shows only the regions that fail. */
+    private boolean failsForMoreUsers(TargetEvaluation edge) {
+        return affected.apply(edge)
+                .filter(own -> edges.stream()
+                        .flatMap(other -> affected.apply(other).stream())
+                        .anyMatch(
+                                other -> other.regionalOutage() && own.failing().clearlyAbove(other.failing())))
+                .isPresent();
     }
 
     /**
@@ -238,7 +255,8 @@ final class FaultAttributor {
 
     private boolean allTargetsFail() {
         return all.size() >= SHARED_FAULT_TARGETS_MIN
-                && all.stream().allMatch(one -> one.state() == Verdict.State.UNHEALTHY && !one.cachePasses());
+                && all.stream().allMatch(one -> one.state() == Verdict.State.UNHEALTHY && !one.cachePasses())
+                && all.stream().flatMap(one -> affected.apply(one).stream()).noneMatch(AffectedUsers::regionalOutage);
     }
 
     /**

@@ -14,7 +14,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -22,7 +21,6 @@ import java.util.function.BiFunction;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.stream.IntStream;
 
 /** The verdicts of one name and the baselines of its targets. Immutable. */
 public final class NameHealth {
@@ -102,15 +100,16 @@ public final class NameHealth {
                     .map(target -> evaluate.apply(target.cdn(), checksOf(target.cdn(), checks)))
                     .toList();
             SortedMap<CdnId, Verdict> before = verdicts.getOrDefault(region, Collections.emptySortedMap());
-            List<TargetEvaluation> evaluations = voting.size() > own.size()
-                    ? ownOrAll(
+            Optional<AllAgentsOfAnswer> shared = voting.size() > own.size()
+                    ? Optional.of(new AllAgentsOfAnswer(
                             evaluateAll.apply(own),
                             evaluateAll.apply(voting),
-                            before,
                             cdn -> hasUsers.test(region, cdn) && spec.cdn(cdn).usableShareBp() == Shares.WHOLE,
-                            OwnAndAllAgents.partsOfUsers(spec, voters),
-                            evaluate)
-                    : evaluateAll.apply(own);
+                            RegionsOfAnswer.users(spec, voters),
+                            evaluate))
+                    : Optional.empty();
+            List<TargetEvaluation> evaluations =
+                    shared.isEmpty() ? evaluateAll.apply(own) : shared.get().deciding(before);
             TreeMap<CdnId, Baseline> learned = new TreeMap<>();
             for (TargetEvaluation evaluation : evaluations) {
                 CdnId cdn = evaluation.cdn();
@@ -120,7 +119,7 @@ public final class NameHealth {
             nextBaselines.put(region, ImmutableMaps.sorted(learned));
             List<TargetEvaluation> deciding =
                     BrokenRequests.without(evaluations, cdn -> hasUsers.test(region, cdn), evaluate);
-            nextVerdicts.put(region, ImmutableMaps.sorted(verdicts(name, region, deciding, before, now)));
+            nextVerdicts.put(region, ImmutableMaps.sorted(verdicts(name, region, deciding, shared, before, now)));
         }
         boolean clean = true;
         for (CheckView check : all) {
@@ -135,28 +134,6 @@ public final class NameHealth {
 
     private static List<CheckView> from(List<CheckView> all, Predicate<VantageSpec> vantages) {
         return all.stream().filter(check -> vantages.test(check.vantage())).toList();
-    }
-
-    private static List<TargetEvaluation> ownOrAll(
-            List<TargetEvaluation> own,
-            List<TargetEvaluation> all,
-            SortedMap<CdnId, Verdict> before,
-            Predicate<CdnId> inUseWithoutLimit,
-            Map<RegionId, Double> parts,
-            BiFunction<CdnId, List<CheckView>, TargetEvaluation> evaluate) {
-        List<OwnAndAllAgents> targets = IntStream.range(0, own.size())
-                .mapToObj(i -> {
-                    TargetEvaluation byAll = all.get(i);
-                    Function<RegionId, TargetEvaluation> evaluateIn = region -> evaluate.apply(
-                            byAll.cdn(),
-                            from(byAll.checks(), vantage -> vantage.region().equals(region)));
-                    boolean alternative = byAll.edge() || inUseWithoutLimit.test(byAll.cdn());
-                    return OwnAndAllAgents.of(own.get(i), byAll, alternative, parts, evaluateIn);
-                })
-                .toList();
-        return targets.stream()
-                .map(target -> target.deciding(targets, before.get(target.own().cdn())))
-                .toList();
     }
 
     private static List<CheckView> checksOf(CdnId cdn, List<CheckView> all) {
@@ -182,9 +159,12 @@ public final class NameHealth {
             NameSpec name,
             RegionId region,
             List<TargetEvaluation> evaluations,
+            Optional<AllAgentsOfAnswer> shared,
             SortedMap<CdnId, Verdict> before,
             Instant now) {
-        FaultAttributor attributor = new FaultAttributor(evaluations);
+        Function<TargetEvaluation, Optional<AffectedUsers>> affected =
+                target -> shared.flatMap(agents -> agents.affected(target));
+        FaultAttributor attributor = new FaultAttributor(evaluations, affected);
         TreeMap<CdnId, Verdict> next = new TreeMap<>();
         List<Vote> votes = List.of();
         for (TargetEvaluation evaluation : evaluations) {
@@ -202,6 +182,12 @@ public final class NameHealth {
                     .filter(old -> old.state().usable() == finding.state().usable())
                     .map(old -> ClockSkewGuard.happened(old.sameUseSince(), now))
                     .orElse(now);
+            Optional<AffectedUsers> users = affected.apply(evaluation);
+            // A target that is down in some regions can prove itself only in the others.
+            Function<TargetEvaluation, List<CheckView>> failingChecks =
+                    users.filter(AffectedUsers::regionalOutage).isPresent()
+                            ? shared.orElseThrow()::checks
+                            : TargetEvaluation::checks;
             next.put(
                     evaluation.cdn(),
                     new Verdict(
@@ -215,19 +201,25 @@ public final class NameHealth {
                             votes,
                             last != null && last.reason().equals(reason) ? last.reason() : reason,
                             finding.attribution(),
-                            evaluation.evidence(),
-                            proof(name, evaluation.cdn(), evaluations),
+                            users.isEmpty()
+                                    ? evaluation.evidence()
+                                    : evaluation.evidence().with(users.get()),
+                            proof(name, evaluation.cdn(), evaluations, failingChecks),
                             sameUseSince));
         }
         return next;
     }
 
     /** For each failing target, which networks show that this target works. Not computed when no target fails. */
-    private static RecoveryProof proof(NameSpec name, CdnId target, List<TargetEvaluation> evaluations) {
+    private static RecoveryProof proof(
+            NameSpec name,
+            CdnId target,
+            List<TargetEvaluation> evaluations,
+            Function<TargetEvaluation, List<CheckView>> failingChecks) {
         TreeMap<CdnId, RecoveryProof.Networks> after = new TreeMap<>();
         for (TargetEvaluation other : evaluations) {
             if (other.state() == Verdict.State.UNHEALTHY && !other.cdn().equals(target)) {
-                after.put(other.cdn(), RecoveryProof.Networks.of(other.checks(), target));
+                after.put(other.cdn(), RecoveryProof.Networks.of(failingChecks.apply(other), target));
             }
         }
         return after.isEmpty()

@@ -9,7 +9,7 @@ public record ProbeCounts(int probes, int failed) {
     /** Standard errors between two targets that both fail. So many, because they are compared again after every report. */
     public static final double BEYOND_CHANCE = 4.5;
 
-    private static final double NEARLY_ALL = 0.9;
+    static final double NEARLY_ALL = 0.9;
 
     /** Smaller terms do not change a sum of about one. */
     private static final double NEGLIGIBLE = 1e-20;

@@ -80,6 +80,7 @@ final class TargetEvaluation {
     private final boolean nameUnresolvable;
     private final boolean sameProbeFails;
     private Verdict.State state;
+    private Set<CheckId.Request> brokenRequests = Set.of();
     /** Built on demand, because most verdicts are unchanged. */
     private Supplier<String> reason;
 
@@ -106,7 +107,7 @@ final class TargetEvaluation {
         int trim = quorum.networks() - 1;
         this.evidence = failureStats.evidence(baseline.baseline(), trim);
         this.significantFailures = failureStats.significantFailures(evidence.cleanLimit(), trim);
-        this.nameUnresolvable = nameUnresolvable();
+        this.nameUnresolvable = quorumGetsNoAddress();
         this.sameProbeFails = quorumResult.state() == Verdict.State.UNHEALTHY && sameProbeFails(name.detect(), now);
         this.state = quorumResult.state();
         this.reason = quorumResult::reason;
@@ -161,13 +162,23 @@ final class TargetEvaluation {
 
     /** A target is not healthy while {@link BrokenRequests} are left out of its evaluation. */
     void degradeFor(Set<CheckId.Request> broken) {
+        brokenRequests = broken;
         CheckId.Request first = broken.iterator().next();
-        Supplier<String> rest = reason;
-        reason = () -> first.probe() + " of " + first.host() + " fails at every target; without "
-                + (broken.size() == 1 ? "it" : "such probes") + ", " + rest.get();
+        prefixReason(first.probe() + " of " + first.host() + " fails at every target; without "
+                + (broken.size() == 1 ? "it" : "such probes") + ", ");
         if (state == Verdict.State.HEALTHY) {
             state = Verdict.State.DEGRADED;
         }
+    }
+
+    /** Those that are left out of this evaluation. */
+    Set<CheckId.Request> brokenRequests() {
+        return brokenRequests;
+    }
+
+    void prefixReason(String prefix) {
+        Supplier<String> rest = reason;
+        reason = () -> prefix + rest.get();
     }
 
     private List<CheckView> without(List<Vote> challenged) {
@@ -190,7 +201,7 @@ final class TargetEvaluation {
      * Whether a quorum of networks gets NXDOMAIN, NODATA or SERVFAIL. New visitors then cannot reach the target, even
      * if its edges still answer.
      */
-    private boolean nameUnresolvable() {
+    private boolean quorumGetsNoAddress() {
         Set<Network> unresolved = new HashSet<>();
         Set<Network> known = new HashSet<>();
         for (CheckView one : checks) {
@@ -294,6 +305,10 @@ final class TargetEvaluation {
         return checks;
     }
 
+    boolean nameUnresolvable() {
+        return nameUnresolvable;
+    }
+
     Verdict.State state() {
         return state;
     }
@@ -355,6 +370,11 @@ final class TargetEvaluation {
             }
         }
         return byRequest;
+    }
+
+    /** The same for all requests together. */
+    ProbeCounts newest(int probes) {
+        return byRequest(probes).values().stream().reduce(ProbeCounts.NONE, ProbeCounts::plus);
     }
 
     /** The newest probes of the request that fails most often. Other requests would dilute them. */

@@ -211,11 +211,12 @@ record DepartureSteps(
         return stay;
     }
 
-    /** Why users stay on a target with random errors: an overload would fail more requests. Such a target is UNHEALTHY only by chance. */
+    /** Why users stay on a target that has random errors, or is down in some regions only: an overload would fail more requests. */
     private Optional<String> overloadIsWorse(Allocation allocation, Users users) {
         Target from = users.source();
-        if (!from.unhealthy()
-                || !users.to().all().allMatch(to -> TargetComparison.failsAtRandom(from.verdict(), to.verdict()))) {
+        boolean partial = from.regionalOutage().isPresent()
+                || users.to().all().allMatch(to -> TargetComparison.failsAtRandom(from.verdict(), to.verdict()));
+        if (!from.unhealthy() || !partial) {
             return Optional.empty();
         }
         Allocation forced = allocation.with(situation.use());

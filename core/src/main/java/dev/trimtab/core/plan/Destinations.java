@@ -33,10 +33,12 @@ record Destinations(Situation situation, RegionId region, Planner.Refused refuse
         WITHOUT_ERRORS,
         /** A healthy edge whose contract ends tomorrow. */
         ENDING,
+        /** See {@link SharedAnswer#needsRoomAtOrigin}. */
+        DOWN_IN_SOME_REGIONS,
         ORIGIN,
         /** An edge that users have left and that is not healthy, a drained one, or any other that ends. */
         DOUBTFUL,
-        /** See {@link Target#servesHalfOfPages}. */
+        /** See {@link Target#servesHalfOfPages} and {@link SharedAnswer#helps}. */
         PARTLY_DOWN,
         /** Without a verdict here, but it failed before or fails elsewhere. */
         PROBABLY_DEAD,
@@ -63,8 +65,10 @@ record Destinations(Situation situation, RegionId region, Planner.Refused refuse
         return ranked(
                 may,
                 inUse,
-                (one, other) ->
-                        failsFarLess(one, other) || servesFarBetter(one, other) || bypassesReportedErrors(one, other));
+                (one, other) -> failsFarLess(one, other)
+                        || servesFarBetter(one, other)
+                        || bypassesReportedErrors(one, other)
+                        || SharedAnswer.comesBefore(one, other));
     }
 
     /** For shares by weight, which no comparison of two targets changes. */
@@ -210,7 +214,7 @@ record Destinations(Situation situation, RegionId region, Planner.Refused refuse
             return Rank.PROBABLY_DEAD;
         }
         if (to.unhealthy()) {
-            return Rank.PARTLY_DOWN;
+            return SharedAnswer.needsRoomAtOrigin(to) ? Rank.DOWN_IN_SOME_REGIONS : Rank.PARTLY_DOWN;
         }
         if (to.drained()) {
             return Rank.DOUBTFUL;

@@ -80,6 +80,9 @@ record Drains(Situation situation, RegionId region, Planner.Refused refused) imp
      * takes them only while nothing works: an outage of the origin may hide its own.
      */
     private Optional<String> worseForDrained(Target to, Target from) {
+        if (SharedAnswer.noWorse(from, to)) {
+            return Optional.empty();
+        }
         Failovers failovers = new Failovers(situation, region, refused);
         if (!to.is(Verdict.State.ORIGIN_FAULT) || from.sorryPage()) {
             return Guard.when(to.unhealthy(), () -> to + " is unhealthy")

@@ -43,6 +43,7 @@ record Failovers(Situation situation, RegionId region, Planner.Refused refused) 
         Ranking to = destinations()
                 .ranked(
                         other -> (mostlyWorks(other) && edgesAwaited(other).isEmpty())
+                                || other.regionalOutage().isPresent()
                                 || (other.servesHalfOfPages()
                                         && mostPass(other.verdict().evidence().present())),
                         other -> other.in()
@@ -142,10 +143,17 @@ record Failovers(Situation situation, RegionId region, Planner.Refused refused) 
         boolean toEdge = situation.oneAnswer() && hoped.all().anyMatch(to -> to.edge() && inOrder.allows(to));
         Guard guard = whileFaultMayEnd(from)
                 .and(to -> reportedWorse(from, to))
-                .and(inOrder.unless(to -> betterAlthoughDown(from, to)))
+                .and(to -> SharedAnswer.noGain(from, to))
+                .and(to -> SharedAnswer.faultMayEnd(from, to)
+                        .filter(any -> targets().noneMatch(page -> sorryPageDue(page, failing))))
+                .and(inOrder.unless(to -> betterAlthoughDown(from, to)
+                        || (to.regionalOutage().isPresent() && SharedAnswer.provenGain(from, to))))
                 .and(to -> Guard.when(toEdge && !to.usable(), () -> "a working edge comes before " + to));
-        Optional<Departure> departure =
-                guarded(from, guard, keeps, to -> !to.verdict().state().fails());
+        Optional<Departure> departure = guarded(
+                from,
+                guard,
+                keeps,
+                to -> !to.verdict().state().fails() || to.regionalOutage().isPresent());
         Optional<String> reports = departure
                 .filter(due -> due.users().mayMove() && !hoped.isEmpty())
                 .flatMap(due -> NewOutage.awaitedReports(from, hoped.best()));
@@ -172,13 +180,16 @@ record Failovers(Situation situation, RegionId region, Planner.Refused refused) 
     }
 
     /**
-     * Holds a failover from a target with intermittent errors if the destination reports more errors. A signal may be wrong, so the
-     * hold ends when half of the source's probes fail.
+     * Holds a failover from a target with intermittent errors or a regional outage if the destination reports more errors. A signal may be wrong, so the
+     * hold ends when half of the source's requests fail.
      */
     private static Optional<String> reportedWorse(Target from, Target to) {
-        boolean worse = SignalGate.errorsUnseenByProbes(to) > Math.max(from.failingPages(), SignalGate.errorRatio(from))
-                && from.verdict().evidence().window().ratio() < HALF
-                && TargetComparison.failsAtRandom(from.verdict(), to.verdict());
+        boolean worse = from.regionalOutage().isPresent()
+                ? from.failureRatio() < HALF
+                        && SignalGate.errorRatio(to) > Math.max(from.failureRatio(), SignalGate.errorRatio(from))
+                : SignalGate.errorsUnseenByProbes(to) > Math.max(from.failingPages(), SignalGate.errorRatio(from))
+                        && from.verdict().evidence().window().ratio() < HALF
+                        && TargetComparison.failsAtRandom(from.verdict(), to.verdict());
         return SignalGate.errors(to).filter(any -> worse).map(errors -> errors + ", more than at " + from);
     }
 
@@ -210,11 +221,12 @@ record Failovers(Situation situation, RegionId region, Planner.Refused refused) 
 
     private Optional<String> notBetter(Verdict failing, Target to) {
         Verdict other = to.verdict();
+        CdnId from = failing.target().cdn();
         if (TargetComparison.clearlyBetter(failing, other)
+                || (to.failsPartly() && SharedAnswer.provenGain(situation.target(region, from), to))
                 || (onlyChoice(to) && TargetComparison.betterInMostNetworks(failing, other))) {
             return Optional.empty();
         }
-        CdnId from = failing.target().cdn();
         return Optional.of(
                 other.proof().covers(from)
                         ? to + " is not clearly better (" + TargetComparison.whyNotClearlyBetter(failing, other) + ")"
@@ -223,6 +235,10 @@ record Failovers(Situation situation, RegionId region, Planner.Refused refused) 
 
     /** A sorry page that {@link #sorryPageOrBetter} does not allow is always held. */
     private Optional<String> sorryPageWaits(Target page, Verdict failing) {
+        if (SharedAnswer.servesSome(failing)) {
+            return Optional.of("the sorry page " + page + " waits until nearly all requests fail in every region ("
+                    + SharedAnswer.inWords(failing) + ")");
+        }
         if (!failsNearlyAlways(failing)) {
             Evidence evidence = failing.evidence();
             ProbeCounts probes = evidence.present().nearlyAllFailed() ? evidence.window() : evidence.present();
@@ -348,7 +364,8 @@ record Failovers(Situation situation, RegionId region, Planner.Refused refused) 
         boolean fillsWindow = situation.reached(
                 failing.downSince().plus(situation.name().detect().window()));
         Evidence evidence = failing.evidence();
-        return evidence.present().nearlyAllFailed()
+        return !SharedAnswer.servesSome(failing)
+                && evidence.present().nearlyAllFailed()
                 && (evidence.window().nearlyAllFailed() || (evidence.present().allFailed() && !fillsWindow));
     }
 

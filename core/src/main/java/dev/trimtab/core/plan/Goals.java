@@ -252,7 +252,7 @@ final class Goals {
     private Cap capIfHealthy(Target to) {
         Optional<String> waits = SignalGate.holds(to)
                 .filter(why -> strandedBp(to) == 0)
-                .or(to.returns()::networkFault)
+                .or(to.returns()::localOutage)
                 .or(() -> NewOutage.missingProof(to))
                 .or(() -> leftElsewhereForSameErrors(to));
         if (waits.isPresent()) {

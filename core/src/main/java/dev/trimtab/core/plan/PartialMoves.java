@@ -118,7 +118,10 @@ record PartialMoves(Situation situation, RegionId region, Planner.Refused refuse
     /** Why users do not go to a target that looks better. */
     private Optional<String> doubt(Target from, Target to) {
         Optional<String> notWorthIt = from.slowEdge() ? notForLatency(from, to) : Optional.empty();
-        return notWorthIt.map(why -> "it is only slow, and " + why).or(() -> SignalGate.holdsMove(from, to));
+        return notWorthIt
+                .map(why -> "it is only slow, and " + why)
+                .or(() -> SignalGate.holdsMove(from, to))
+                .or(() -> SharedAnswer.noGain(from, to));
     }
 
     /** Why a target takes no users who only get slow answers. */

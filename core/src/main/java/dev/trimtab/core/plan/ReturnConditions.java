@@ -164,13 +164,15 @@ final class ReturnConditions {
 
     /** Why users who can wait do not go there, although the verdict would allow it. */
     Optional<String> doubt() {
-        return networkFault().or(() -> SignalGate.holds(target));
+        return localOutage().or(() -> SignalGate.holds(target));
     }
 
-    Optional<String> networkFault() {
+    /** Says so if it is down in one network, or in some of the regions that get this answer. */
+    Optional<String> localOutage() {
         return stillDownIn()
                 .map(network -> "it is down in network " + network + " (until "
-                        + networkWaitEnds().truncatedTo(ChronoUnit.SECONDS) + " at the latest)");
+                        + networkWaitEnds().truncatedTo(ChronoUnit.SECONDS) + " at the latest)")
+                .or(() -> SharedAnswer.outage(target));
     }
 
     /**

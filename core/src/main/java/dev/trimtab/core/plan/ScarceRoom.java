@@ -151,7 +151,9 @@ record ScarceRoom(Situation situation, Allocation allocation) {
 
     /** Leaves out failing edges, and sorry pages, which have no verdict. */
     private static List<Users> toWorkingTargets(List<Users> all) {
-        return all.stream().map(users -> users.onlyTo(ScarceRoom::works)).toList();
+        return all.stream()
+                .map(users -> users.onlyTo(to -> works(to) || SharedAnswer.needsRoomAtOrigin(to)))
+                .toList();
     }
 
     /**

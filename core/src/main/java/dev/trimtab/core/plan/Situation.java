@@ -503,11 +503,7 @@ public record Situation(
     public Map<TargetStates.Key, Double> failureRatios() {
         return allTargets().stream()
                 .filter(one -> one.sorryPage() || one.verdict().state().fails() || one.failsPartly())
-                .collect(Collectors.toMap(
-                        Target::key,
-                        one -> one.servesNothing()
-                                ? 1
-                                : one.verdict().evidence().present().ratio()));
+                .collect(Collectors.toMap(Target::key, Target::failureRatio));
     }
 
     /** The targets that must get no more users, see {@link Target#avoided}. */

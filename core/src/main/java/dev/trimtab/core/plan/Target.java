@@ -1,6 +1,7 @@
 package dev.trimtab.core.plan;
 
 import dev.trimtab.core.gate.OriginGate;
+import dev.trimtab.core.health.AffectedUsers;
 import dev.trimtab.core.health.Attribution;
 import dev.trimtab.core.health.Evidence;
 import dev.trimtab.core.health.HealthState;
@@ -232,7 +233,10 @@ record Target(Situation situation, RegionId region, CdnId cdn) {
 
     /** Whether it is a sorry page, or is down and nearly all of its last probes failed. */
     boolean servesNothing() {
-        return sorryPage() || (unhealthy() && verdict().evidence().last().nearlyAllFailed());
+        return sorryPage()
+                || (unhealthy()
+                        && verdict().evidence().last().nearlyAllFailed()
+                        && regionalOutage().isEmpty());
     }
 
     /** Whether it is an edge that has served nothing for five minutes. Helping its users is then worth some risk for others. */
@@ -260,6 +264,15 @@ record Target(Situation situation, RegionId region, CdnId cdn) {
                 && Math.max(evidence.last().ratio(), evidence.present().ratio()) <= applicationProbesRatio() / 2;
     }
 
+    /** The part of its requests that fail at present. */
+    double failureRatio() {
+        return servesNothing()
+                ? 1
+                : regionalOutage()
+                        .map(AffectedUsers::failingNow)
+                        .orElse(verdict().evidence().present().ratio());
+    }
+
     /** The part of its pages that may fail at present. Each failed probe counts as one of a page, because cached objects may pass. */
     double failingPages() {
         double pages = applicationProbesRatio();
@@ -268,10 +281,18 @@ record Target(Situation situation, RegionId region, CdnId cdn) {
 
     /** Whether more than this part of its pages certainly fail. A move that is hard to undo must not follow from one unlucky round. */
     boolean failsMorePagesThan(double part) {
+        if (regionalOutage().isPresent()) {
+            return regionalOutage().get().failing().atLeast() > part * applicationProbesRatio();
+        }
         Evidence evidence = verdict().evidence();
         return evidence.present().allFailed()
                 || Stream.of(evidence.present(), evidence.window())
                         .anyMatch(probes -> probes.exceeds(part * applicationProbesRatio(), CERTAIN_ALPHA));
+    }
+
+    /** Empty unless it is down in some of the regions that get this answer, and works in others. */
+    Optional<AffectedUsers> regionalOutage() {
+        return verdict().evidence().users().filter(AffectedUsers::regionalOutage);
     }
 
     /** The part of an edge's probes that fetch pages. */
@@ -525,7 +546,9 @@ record Target(Situation situation, RegionId region, CdnId cdn) {
     /** Its recent probes, and its latency if that is too high. For reasons. */
     String healthInNumbers() {
         Evidence evidence = verdict().evidence();
-        String probes = evidence.window() + " recent probes failed";
+        String probes = regionalOutage().isPresent()
+                ? SharedAnswer.inWords(verdict())
+                : evidence.window() + " recent probes failed";
         return evidence.latencyFactor() > TargetComparison.LATENCY_LIMIT
                 ? String.format(Locale.ROOT, "%s, %.1f times its usual latency", probes, evidence.latencyFactor())
                 : probes;

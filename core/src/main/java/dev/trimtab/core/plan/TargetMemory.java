@@ -75,7 +75,9 @@ public final class TargetMemory {
     /** A cold cache stalls when nearly all requests fail, and until most pass again. */
     private Optional<Instant> stalledAt(Target target) {
         Optional<Instant> before = target.remembered().cache().stalledAt();
-        if (!target.usersOnColdCache() || target.usable()) {
+        if (!target.usersOnColdCache()
+                || target.usable()
+                || target.regionalOutage().isPresent()) {
             return Optional.empty();
         }
         ProbeCounts last = target.verdict().evidence().last();

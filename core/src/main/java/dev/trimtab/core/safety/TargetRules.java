@@ -1,5 +1,6 @@
 package dev.trimtab.core.safety;
 
+import dev.trimtab.core.health.AffectedUsers;
 import dev.trimtab.core.health.Verdict;
 import dev.trimtab.core.intervention.Intervention;
 import dev.trimtab.core.name.CdnId;
@@ -171,7 +172,12 @@ public final class TargetRules {
     private static boolean failsEverywhere(CdnId cdn, SortedMap<RegionId, SortedMap<CdnId, Verdict>> verdicts) {
         for (SortedMap<CdnId, Verdict> byCdn : verdicts.values()) {
             Verdict verdict = byCdn.get(cdn);
-            if (verdict == null || !verdict.state().fails()) {
+            if (verdict == null
+                    || !verdict.state().fails()
+                    || verdict.evidence()
+                            .users()
+                            .filter(AffectedUsers::regionalOutage)
+                            .isPresent()) {
                 return false;
             }
         }

@@ -32,6 +32,7 @@ import dev.trimtab.core.spec.Spec;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.IntPredicate;
@@ -268,6 +269,20 @@ class JudgingSwitchesTest {
         assertThat(state(health, "default")).isEqualTo(expected);
     }
 
+    @ParameterizedTest
+    @CsvSource({"2000, HEALTHY", "3000, UNHEALTHY"})
+    void an_outage_in_a_region_that_is_not_steered_counts_by_its_users(int euBp, Verdict.State expected) {
+        Map<RegionId, Integer> users = Map.of(Scene.EU, euBp, RegionId.DEFAULT, 10_000 - euBp);
+
+        Verdict verdict = inRegions(RegionId.DEFAULT, 4, List.of(RegionId.DEFAULT), users, vantage -> vantage >= 4)
+                .verdicts()
+                .get(RegionId.DEFAULT)
+                .get(A);
+
+        assertThat(verdict.state()).isEqualTo(expected);
+        assertThat(verdict.evidence().users().map(AffectedUsers::failingNow)).contains(euBp / 10_000.0);
+    }
+
     private static Verdict.State state(NameHealth health, String region) {
         return health.verdicts().get(new RegionId(region)).get(A).state();
     }
@@ -280,6 +295,11 @@ class JudgingSwitchesTest {
 
     /** The first of six agents are in one region, the others in {@code eu}. Edge A is down for some of them. */
     private static NameHealth inRegions(RegionId first, int inFirst, List<RegionId> steered, IntPredicate down) {
+        return inRegions(first, inFirst, steered, Map.of(), down);
+    }
+
+    private static NameHealth inRegions(
+            RegionId first, int inFirst, List<RegionId> steered, Map<RegionId, Integer> usersBp, IntPredicate down) {
         Scene scene = scene(ProbeKind.APPLICATION);
         scene.run(Duration.ofMinutes(10));
         scene.faults = (vantage, cdn, kind) ->
@@ -289,6 +309,7 @@ class JudgingSwitchesTest {
         for (int number = 0; number < scene.spec.vantages().size(); number++) {
             two.vantage(vantage(number), number < inFirst ? first : Scene.EU, 64_500 + number);
         }
+        usersBp.forEach(two::region);
         Spec spec = two.build();
         return NameHealth.NONE.next(
                 spec,

@@ -1,6 +1,7 @@
 package dev.trimtab.operations.status;
 
 import dev.trimtab.core.gate.OriginGate;
+import dev.trimtab.core.health.AffectedUsers;
 import dev.trimtab.core.health.Verdict;
 import dev.trimtab.core.intervention.Intervention;
 import dev.trimtab.core.intervention.Interventions;
@@ -306,6 +307,11 @@ final class Blockers {
         return name.spec().targets().stream()
                 .map(TargetSpec::cdn)
                 .filter(cdn -> !cdn.equals(target) && isEdge(cdn) && leftJustBefore(cdn, users.since()))
+                // A probe that passes in other regions is not wrong.
+                .filter(cdn -> name.verdict(region, cdn)
+                        .flatMap(verdict -> verdict.evidence().users())
+                        .filter(AffectedUsers::regionalOutage)
+                        .isEmpty())
                 .findFirst()
                 .map(source -> new Blocker(
                         found.kind(),

@@ -1,5 +1,6 @@
 package dev.trimtab.operations.status;
 
+import dev.trimtab.core.health.AffectedUsers;
 import dev.trimtab.core.health.Attribution;
 import dev.trimtab.core.health.CheckHealth;
 import dev.trimtab.core.health.Evidence;
@@ -55,7 +56,13 @@ record TargetFault(boolean down, int failedBp, SortedMap<Network, Integer> only)
 
     /** Empty when no more requests fail than now and then. */
     static Optional<TargetFault> of(Spec spec, NameView name, Verdict verdict, Instant now) {
-        if (down(spec, name, verdict)) {
+        boolean down = down(spec, name, verdict);
+        Optional<AffectedUsers> inSomeRegions = verdict.evidence().users().filter(AffectedUsers::regionalOutage);
+        if (inSomeRegions.isPresent()) {
+            return Optional.of(
+                    ofAll(down, Math.max(LEAST_BP, bp(inSomeRegions.get().failingNow()))));
+        }
+        if (down) {
             return Optional.of(ofAll(true, downBp(name, verdict, now)));
         }
         int part = partBp(verdict.evidence());

@@ -229,7 +229,7 @@ class NoGoodTargetTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"de, 14m, a", "de, 16m, b", "*, 30m, a"})
+    @CsvSource({"de, 11m, b", "*, 30m, a"})
     void users_leave_a_long_dead_cdn_for_one_that_serves_half_of_the_pages_although_no_target_works(
             String where, String end, String cdn) {
         assertThat(lastShares("""

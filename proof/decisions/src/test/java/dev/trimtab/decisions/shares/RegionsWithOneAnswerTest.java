@@ -4,6 +4,7 @@ import static dev.trimtab.decisions.shares.Runs.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,6 +27,13 @@ class RegionsWithOneAnswerTest {
             region de 30%
             region fr 60%
             provider dns1 rfc2136
+            edge a weight=60
+            edge b weight=40
+            """;
+    private static final String SMALL_DE = """
+            region default 60%
+            region de 20%
+            region fr 20%
             edge a weight=60
             edge b weight=40
             """;
@@ -125,9 +133,149 @@ class RegionsWithOneAnswerTest {
                 origin o
                 1m fail b 100% de
                 1m fail o 100% fr
-                5m fail a 100% default
+                5m fail a 100% *
                 end 30m
                 """)).containsExactly("a", "b");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            static s;1m fail a 100% default;1m fail b 100% default              | a
+            1m fail b 100% fr;5m fail a 100% default                            | a
+            1m fail b 15% *;5m fail a 100% default                              | a
+            origin o;1m fail b 100% de;3m fail o 100% fr;5m fail a 100% default | a
+            """)
+    void an_outage_in_a_small_default_region_does_not_send_everybody_to_more_errors(String events, String expected) {
+        assertThat(answersUntil30m(events)).containsExactly(expected.split(","));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            origin o;1m fail b 100% *;3m fail a 100% fr                         | a,o
+            edge c;0s drain d c * until 1h;1m fail c 100% fr;3m fail a 100% fr  | a,b
+            edge c;1m fail a 100% fr;5m fail c 100% fr;6m restart               | a,b
+            1m fail a 60% fr                                                    | a,b
+            """)
+    void an_outage_for_most_users_moves_them_whatever_fails_besides(String events, String expected) {
+        assertThat(answersUntil30m(events)).containsExactly(expected.split(","));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            1m fail b 100% default;5m fail a 100% *                             | a,b
+            1m fail b 100% de;5m fail a 100% *                                  | a,b
+            1m fail b 60% default;5m fail a 100% fr                             | a,b
+            static s;1m fail a 100% *;1m fail b 100% *;10m fail b 0% de,fr      | a,s,b
+            static s;1m fail b 100% fr;5m fail a 100% *                         | a,b
+            origin o;1m fail o 100% de;1m fail b 100% de;5m fail a 100% *       | a,b
+            origin o;1m fail b 100% default;5m fail a 100% *                    | a,o
+            """)
+    void users_go_to_a_cdn_that_fails_in_some_regions_if_nothing_else_is_better(String events, String expected) {
+        assertThat(answersUntil30m(events)).containsExactly(expected.split(","));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "1m fail b 100% de;3m fail a 40% fr",
+                "1m fail b 45% fr;1m fail a 45% fr",
+                "settings default probes=2;1m fail b 100% * only=page1;1m fail a 100% de"
+            })
+    void unlucky_probes_do_not_move_everybody_to_a_cdn_that_is_no_better(String events) {
+        assertThat(answersUntil30m(events)).containsExactly("a");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "1m silent fr-1,fr-2;1m fail b 100% fr only=network;5m fail a 100% *",
+                "settings default probes=2;1m fail a 100% * only=page1;1m fail b 100% * only=page1;5m fail a 100% default"
+            })
+    void neither_a_single_agent_nor_a_page_that_fails_everywhere_keeps_users_on_a_dead_cdn(String events) {
+        assertThat(answersUntil30m(events)).containsExactly("a", "b");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "static s;1m fail a 100% de;1m fail b 100% de;5m silent fr-1,fr-2,default-1,default-2",
+                "static s;1m fail a 100% de;1m fail b 100% de;5m silent fr-0,fr-1,fr-2,default-0,default-1,default-2",
+                "1m fail b 100% fr;3m fail a 100% de;6m silent fr-1,fr-2",
+                "0s signal b 90%;3m fail a 100% de",
+                "1m fail b 100% fr;4m fail a 100% *;4m40s fail a 0% *"
+            })
+    void users_stay_if_agents_fall_silent_the_other_cdn_reports_more_errors_or_their_outage_is_short(String events) {
+        assertThat(answersUntil30m(events)).containsExactly("a");
+    }
+
+    @Test
+    void nobody_moves_when_targets_recover_from_an_outage_of_the_origin_one_after_the_other() {
+        assertThat(answersUntil30m("""
+                origin o
+                1m fail a 100% de
+                1m fail b 100% de
+                1m fail o 100% de
+                5m fail b 0% de
+                5m fail o 0% de
+                5m20s fail a 0% de
+                """)).containsExactly("a");
+    }
+
+    @Test
+    void drained_users_go_to_a_cdn_whose_outage_hits_fewer_of_them() {
+        assertThat(answersUntil30m("""
+                0s freeze f everything until 1h
+                1m fail a 100% fr
+                1m fail b 100% de
+                3m drain d a * until 1h
+                """)).containsExactly("a", "b");
+    }
+
+    @Test
+    void a_small_origin_keeps_its_room_for_the_misses_of_a_cdn_that_is_down_in_one_region() {
+        assertThat(Runs.lastShares("""
+                settings default unsteered=true
+                region default 40%
+                region de 30%
+                region fr 30%
+                edge a weight=60
+                edge b weight=40 warm=95% cold=40%
+                origin o capacity=30%
+                1m fail b 100% de
+                5m fail a 100% *
+                end 12m
+                """)).doesNotContainKey("a");
+    }
+
+    @Test
+    void users_do_not_return_while_the_cdn_is_down_in_a_small_region() {
+        String events = SMALL_DE + "1m fail a 100% *\n3m fail a 0% default,fr\n";
+
+        assertThat(answersIn(events + "provider dns1 rfc2136")).containsExactly("a", "b");
+        assertThat(answersIn(events + "provider dns1 rfc2136\n30m fail a 0% de"))
+                .containsExactly("a", "b", "a");
+    }
+
+    @Test
+    void users_stay_on_a_standby_while_the_other_cdn_is_down_in_a_small_region() {
+        assertThat(Runs.allShares(SMALL_DE + """
+                settings default unsteered=true
+                edge c
+                1m fail a 100% de
+                5m fail b 100% *
+                """))
+                .containsExactly(Map.of("a", 6000, "b", 4000), Map.of("a", 6000, "c", 4000));
+    }
+
+    @Test
+    void outages_in_different_regions_raise_an_alarm_with_their_size_and_blame_no_shared_cause() {
+        assertThat(Runs.alarms(MOST_USERS_IN_FR + "1m fail b 100% fr\n5m fail a 100% default\nend 10m"))
+                .contains("a fails about 10 % of its requests")
+                .doesNotContain("all_targets_red", "all-targets-red", "at once", "after taking the users");
+    }
+
+    private static List<String> answersUntil30m(String events) {
+        return answersIn(MOST_USERS_IN_FR + "end 30m\n" + events.replace(';', '\n'));
     }
 
     private static List<String> answers(String more) {
