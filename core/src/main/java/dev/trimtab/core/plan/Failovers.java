@@ -325,7 +325,10 @@ record Failovers(Situation situation, RegionId region, Planner.Refused refused) 
     private Optional<Instant> waitsForOthers(Target failing) {
         Instant lasts = TargetComparison.intermittentForMinutes(failing.verdict())
                 ? situation.now()
-                : failing.verdict().since().plus(situation.name().ttl());
+                : situation
+                        .targetStates()
+                        .since(failing.verdict())
+                        .plus(situation.name().ttl());
         return targets()
                 .filter(other -> other.edge() && other.usable() && !other.drained())
                 .map(other -> {

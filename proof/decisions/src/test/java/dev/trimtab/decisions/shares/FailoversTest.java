@@ -491,6 +491,21 @@ class FailoversTest {
                 """.formatted(faults.replace(';', '\n'), end))).containsOnlyKeys("b");
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "settings default scheduled=true;4m11s fail a 45% *;seed 88;end 5m40s",
+                "settings default ttl=120;4m fail a 100% *;5m30s restart;end 6m20s"
+            })
+    void neither_lucky_probes_nor_a_restart_begin_the_wait_of_one_ttl_again(String events) {
+        assertThat(lastShares("""
+                edge a weight=60
+                edge b weight=40
+                1m fail b 100% *
+                2m fail b 0% *
+                """ + events.replace(';', '\n'))).containsOnlyKeys("b");
+    }
+
     @Test
     void equal_errors_of_both_cdns_in_a_region_that_is_not_steered_move_nobody() {
         assertThat(allShares("""
