@@ -254,7 +254,8 @@ final class Goals {
                 .filter(why -> strandedBp(to) == 0)
                 .or(to.returns()::localOutage)
                 .or(() -> NewOutage.missingProof(to))
-                .or(() -> leftElsewhereForSameErrors(to));
+                .or(() -> leftElsewhereForSameErrors(to))
+                .or(() -> errorsSinceStart(to));
         if (waits.isPresent()) {
             return new Cap(0, waits);
         }
@@ -275,6 +276,25 @@ final class Goals {
         return SignalGate.errors(to)
                 .map(why -> most.orLess(Cap.at(to.heldBp() + strandedBp(to), why)))
                 .orElse(most);
+    }
+
+    /** Holds a CDN with errors in the first minutes after a start of the controller: there are too few probes for the verdict DEGRADED. */
+    private static Optional<String> errorsSinceStart(Target to) {
+        Situation situation = to.situation();
+        if (!TargetComparison.errorsInShortHistory(to.verdict())
+                || situation.anyStandsIn(to.region())
+                || to.others()
+                        .noneMatch(from -> from.heldBp() > 0
+                                && from.healthy()
+                                && !TargetComparison.errorsInShortHistory(from.verdict()))) {
+            return Optional.empty();
+        }
+        return situation
+                .pending(to.verdict()
+                        .sameUseSince()
+                        .plus(situation.name().detect().window()))
+                .map(end -> "it has errors (" + to.verdict().evidence().present()
+                        + " probes failed), and needs more probes" + PlanReasons.until(end));
     }
 
     /** Holds a CDN with errors that users have left in another region. Its verdict here may only lag behind. */

@@ -52,6 +52,21 @@ class NewWeightsTest {
                 """)).isEqualTo(Map.of("a", 5_000, "b", 5_000));
     }
 
+    @ParameterizedTest
+    @CsvSource({"15, a", "0, b"})
+    void with_a_restart_they_wait_for_more_probes_only_if_the_cdn_has_errors(int percent, String expected) {
+        assertThat(lastShares("""
+                edge a weight=90
+                edge b weight=10
+                provider dns1 rfc2136
+                1m fail b %d%% *
+                3m32s restart
+                3m32s weight b 900
+                seed 31
+                end 5m
+                """.formatted(percent))).containsOnlyKeys(expected);
+    }
+
     @Test
     void a_small_change_applies_beside_a_warm_standby() {
         assertThat(lastShares("""
