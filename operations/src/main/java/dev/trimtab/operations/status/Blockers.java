@@ -233,8 +233,8 @@ final class Blockers {
                         && round.spec().cdn(cdn).kind() == CdnKind.STATIC);
         if (found.nothingWorks()
                 || sorryPage
-                || !others(Verdict.State.HEALTHY, Verdict.State.DEGRADED, Verdict.State.UNKNOWN)
-                        .isEmpty()) {
+                || !working().isEmpty()
+                || !others(Verdict.State.UNKNOWN).isEmpty()) {
             return found;
         }
         return found.kind() == Kind.OBSERVE ? nothingHealthy().observed() : nothingHealthy();
@@ -308,10 +308,7 @@ final class Blockers {
                 .map(TargetSpec::cdn)
                 .filter(cdn -> !cdn.equals(target) && isEdge(cdn) && leftJustBefore(cdn, users.since()))
                 // A probe that passes in other regions is not wrong.
-                .filter(cdn -> name.verdict(region, cdn)
-                        .flatMap(verdict -> verdict.evidence().users())
-                        .filter(AffectedUsers::regionalOutage)
-                        .isEmpty())
+                .filter(cdn -> !regionalOutage(cdn))
                 .findFirst()
                 .map(source -> new Blocker(
                         found.kind(),
@@ -555,9 +552,9 @@ final class Blockers {
 
     /** The planner keeps the users on the target. */
     private Blocker noMove(AnsweredShares answered) {
-        List<CdnId> usable = usable();
-        return pin().or(() -> drained(usable))
-                .orElseGet(() -> usable.isEmpty() ? noneWorks() : plannersReason(usable, answered));
+        List<CdnId> working = working();
+        return pin().or(() -> drained(usable()))
+                .orElseGet(() -> working.isEmpty() ? noneWorks() : plannersReason(working, answered));
     }
 
     /** If the planner has targets for the users, only their capacity keeps them. */
@@ -763,6 +760,23 @@ final class Blockers {
             return Sentence.CHECK_CERTIFICATES;
         }
         return !causes.isEmpty() && RESOLVING.containsAll(causes) ? Sentence.CHECK_RESOLVERS : Sentence.CHECK_ORIGIN;
+    }
+
+    /** The other usable targets. Without any, those that work in some of the regions that get this answer. */
+    private List<CdnId> working() {
+        List<CdnId> usable = usable();
+        return usable.isEmpty()
+                ? others(Verdict.State.UNHEALTHY).stream()
+                        .filter(this::regionalOutage)
+                        .toList()
+                : usable;
+    }
+
+    private boolean regionalOutage(CdnId cdn) {
+        return name.verdict(region, cdn)
+                .flatMap(verdict -> verdict.evidence().users())
+                .filter(AffectedUsers::regionalOutage)
+                .isPresent();
     }
 
     private List<CdnId> usable() {

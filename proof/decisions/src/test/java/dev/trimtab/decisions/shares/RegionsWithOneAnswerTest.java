@@ -270,8 +270,9 @@ class RegionsWithOneAnswerTest {
     @Test
     void outages_in_different_regions_raise_an_alarm_with_their_size_and_blame_no_shared_cause() {
         assertThat(Runs.alarms(MOST_USERS_IN_FR + "1m fail b 100% fr\n5m fail a 100% default\nend 10m"))
-                .contains("a fails about 10 % of its requests")
-                .doesNotContain("all_targets_red", "all-targets-red", "at once", "after taking the users");
+                .contains("a fails about 10 % of its requests", "60 % of all requests fail at b")
+                .doesNotContain(
+                        "all_targets_red", "all-targets-red", "at once", "after taking the users", "what they share");
     }
 
     private static List<String> answersUntil30m(String events) {
