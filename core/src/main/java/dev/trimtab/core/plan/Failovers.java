@@ -323,20 +323,28 @@ record Failovers(Situation situation, RegionId region, Planner.Refused refused) 
      * works.
      */
     private Optional<Instant> waitsForOthers(Target failing) {
-        Instant lasts = TargetComparison.intermittentForMinutes(failing.verdict())
-                ? situation.now()
-                : situation
-                        .targetStates()
-                        .since(failing.verdict())
-                        .plus(situation.name().ttl());
         return targets()
                 .filter(other -> other.edge() && other.usable() && !other.drained())
                 .map(other -> {
+                    Instant lasts = olderThanTtlAt(failing.verdict(), other);
                     Instant from = other.returns().takesFailoverFrom();
                     return other.returns().noRecentFault() || from.isAfter(lasts) ? from : lasts;
                 })
                 .min(Instant::compareTo)
                 .flatMap(situation::pending);
+    }
+
+    /**
+     * A verdict begins anew after a restart or lucky probes, so what is remembered counts while probes fail. Not beside an edge that has
+     * errors, too: users would then follow each short outage of either.
+     */
+    private Instant olderThanTtlAt(Verdict failing, Target other) {
+        if (TargetComparison.intermittentForMinutes(failing)) {
+            return situation.now();
+        }
+        boolean sameFault = failing.evidence().passedInARow() == 0 && other.faultless() && !other.hasManyErrors();
+        return (sameFault ? situation.targetStates().since(failing) : failing.since())
+                .plus(situation.name().ttl());
     }
 
     /** Whether a target has failed for as long as this sorry page requires. */

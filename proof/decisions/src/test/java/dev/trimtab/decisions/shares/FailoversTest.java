@@ -507,6 +507,28 @@ class FailoversTest {
     }
 
     @Test
+    void users_do_not_follow_short_outages_of_two_cdns_with_lasting_errors() {
+        assertThat(allShares("""
+                settings default ttl=60
+                edge a weight=60
+                edge b weight=40
+                provider dns1 rfc2136
+                1m fail a 40% *
+                1m fail b 40% *
+                5m fail a 100% *
+                5m30s fail a 40% *
+                6m10s fail b 100% *
+                6m40s fail b 40% *
+                7m20s fail a 100% *
+                7m50s fail a 40% *
+                10m20s fail b 100% *
+                11m10s fail b 40% *
+                seed 39
+                end 12m
+                """)).hasSizeLessThanOrEqualTo(2);
+    }
+
+    @Test
     void equal_errors_of_both_cdns_in_a_region_that_is_not_steered_move_nobody() {
         assertThat(allShares("""
                 region default 50%
