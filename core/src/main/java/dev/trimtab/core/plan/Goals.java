@@ -279,14 +279,11 @@ final class Goals {
     }
 
     /** Holds a CDN with errors in the first minutes after a start of the controller: there are too few probes for the verdict DEGRADED. */
-    private static Optional<String> errorsSinceStart(Target to) {
-        Situation situation = to.situation();
-        if (!TargetComparison.errorsInShortHistory(to.verdict())
-                || situation.anyStandsIn(to.region())
-                || to.others()
-                        .noneMatch(from -> from.heldBp() > 0
-                                && from.healthy()
-                                && !TargetComparison.errorsInShortHistory(from.verdict()))) {
+    private Optional<String> errorsSinceStart(Target to) {
+        // Users of an origin, a standby or a CDN with errors do not wait.
+        Predicate<Target> betterOff = from -> from.heldBp() > from.shareIn(shares().plan())
+                && (from.standsIn() || !from.healthy() || TargetComparison.errorsInShortHistory(from.verdict()));
+        if (!TargetComparison.errorsInShortHistory(to.verdict()) || to.others().anyMatch(betterOff)) {
             return Optional.empty();
         }
         return situation

@@ -68,6 +68,22 @@ class NewWeightsTest {
     }
 
     @Test
+    void after_a_restart_they_do_not_wait_if_users_would_leave_more_errors() {
+        assertThat(lastShares("""
+                edge a weight=85
+                edge b weight=10
+                edge c weight=5 capacity=5%
+                1m fail b 8% *
+                1m fail a 25% *
+                2m restart
+                2m30s weight a 1
+                2m30s weight b 94
+                seed 2
+                end 3m
+                """)).containsEntry("b", 9_400);
+    }
+
+    @Test
     void a_small_change_applies_beside_a_warm_standby() {
         assertThat(lastShares("""
                 edge a weight=98
