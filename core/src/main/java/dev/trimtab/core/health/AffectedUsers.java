@@ -22,6 +22,11 @@ public record AffectedUsers(FailureEstimate failing, double last, double down, b
         return failing.ratio() < ProbeCounts.NEARLY_ALL;
     }
 
+    /** For leaving a sorry page. Otherwise users would swing with the estimate. */
+    public boolean certainlyServesSome() {
+        return failing.atMost() < ProbeCounts.NEARLY_ALL;
+    }
+
     /** Whether it is down in some regions, and works in others. */
     public boolean regionalOutage() {
         return down > 0 && uneven && servesSome();

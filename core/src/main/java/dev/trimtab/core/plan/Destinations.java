@@ -38,7 +38,7 @@ record Destinations(Situation situation, RegionId region, Planner.Refused refuse
         ORIGIN,
         /** An edge that users have left and that is not healthy, a drained one, or any other that ends. */
         DOUBTFUL,
-        /** See {@link Target#servesHalfOfPages} and {@link SharedAnswer#helps}. */
+        /** See {@link Target#servesHalfOfPages} and {@link SharedAnswer#provenGain}. */
         PARTLY_DOWN,
         /** Without a verdict here, but it failed before or fails elsewhere. */
         PROBABLY_DEAD,

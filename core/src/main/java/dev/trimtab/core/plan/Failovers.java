@@ -1,5 +1,6 @@
 package dev.trimtab.core.plan;
 
+import dev.trimtab.core.health.AffectedUsers;
 import dev.trimtab.core.health.Evidence;
 import dev.trimtab.core.health.ProbeCounts;
 import dev.trimtab.core.health.Verdict;
@@ -43,7 +44,9 @@ record Failovers(Situation situation, RegionId region, Planner.Refused refused) 
         Ranking to = destinations()
                 .ranked(
                         other -> (mostlyWorks(other) && edgesAwaited(other).isEmpty())
-                                || other.regionalOutage().isPresent()
+                                || other.regionalOutage()
+                                        .filter(AffectedUsers::certainlyServesSome)
+                                        .isPresent()
                                 || (other.servesHalfOfPages()
                                         && mostPass(other.verdict().evidence().present())),
                         other -> other.in()
@@ -180,8 +183,8 @@ record Failovers(Situation situation, RegionId region, Planner.Refused refused) 
     }
 
     /**
-     * Holds a failover from a target with intermittent errors or a regional outage if the destination reports more errors. A signal may be wrong, so the
-     * hold ends when half of the source's requests fail.
+     * Holds a failover from a target with intermittent errors or a regional outage if the destination reports more errors.
+     * A signal may be wrong, so the hold ends when half of the source's requests fail.
      */
     private static Optional<String> reportedWorse(Target from, Target to) {
         boolean worse = from.regionalOutage().isPresent()
@@ -236,7 +239,7 @@ record Failovers(Situation situation, RegionId region, Planner.Refused refused) 
     /** A sorry page that {@link #sorryPageOrBetter} does not allow is always held. */
     private Optional<String> sorryPageWaits(Target page, Verdict failing) {
         if (SharedAnswer.servesSome(failing)) {
-            return Optional.of("the sorry page " + page + " waits until nearly all requests fail in every region ("
+            return Optional.of("the sorry page " + page + " waits until 90 % of the requests of all regions fail ("
                     + SharedAnswer.inWords(failing) + ")");
         }
         if (!failsNearlyAlways(failing)) {

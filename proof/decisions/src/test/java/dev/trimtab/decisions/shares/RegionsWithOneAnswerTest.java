@@ -222,6 +222,22 @@ class RegionsWithOneAnswerTest {
     }
 
     @Test
+    void users_do_not_swing_between_the_sorry_page_and_a_cdn_that_serves_a_tenth_of_them() {
+        assertThat(answersIn("""
+                region default 16%
+                region de 84%
+                provider dns1 rfc2136
+                edge a weight=60
+                edge b weight=40
+                static s
+                1m fail b 100% *
+                2m fail a 100% de
+                2m fail a 35% default
+                end 1h
+                """)).containsExactly("a", "s");
+    }
+
+    @Test
     void drained_users_go_to_a_cdn_whose_outage_hits_fewer_of_them() {
         assertThat(answersUntil30m("""
                 0s freeze f everything until 1h
