@@ -5,6 +5,7 @@ import dev.trimtab.core.name.RegionId;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -52,7 +53,13 @@ final class AllAgentsOfAnswer {
     }
 
     /** Empty without configured {@code users}. */
-    Optional<AffectedUsers> affected(TargetEvaluation deciding) {
+    Map<CdnId, AffectedUsers> affected(List<TargetEvaluation> deciding) {
+        Map<CdnId, AffectedUsers> all = new TreeMap<>();
+        deciding.forEach(target -> affected(target).ifPresent(found -> all.put(target.cdn(), found)));
+        return all;
+    }
+
+    private Optional<AffectedUsers> affected(TargetEvaluation deciding) {
         OwnAndAllAgents target = find(deciding.cdn());
         if (users.isEmpty()) {
             return Optional.empty();

@@ -14,12 +14,12 @@ public record FailureEstimate(double ratio, double atLeast, double atMost) {
 
     private static final double STANDARD_ERRORS = 2.5;
 
-    /** A smaller difference between two estimates is no reason to move users. */
-    private static final double DIFFERENCE_MIN = 0.04;
+    /** A smaller reduction of failed requests is no reason to move users. */
+    public static final double GAIN_MIN = 0.04;
 
     /** Whether certainly 4 points more requests fail. */
     public boolean clearlyAbove(FailureEstimate other) {
-        return atLeast >= other.atMost + DIFFERENCE_MIN;
+        return atLeast >= other.atMost + GAIN_MIN;
     }
 
     /** The window has the most probes. The present ones count once they differ from it beyond chance. */

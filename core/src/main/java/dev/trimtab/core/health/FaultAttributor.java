@@ -1,8 +1,10 @@
 package dev.trimtab.core.health;
 
+import dev.trimtab.core.name.CdnId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -34,10 +36,10 @@ final class FaultAttributor {
     private final List<TargetEvaluation> edges;
     private final List<TargetEvaluation> origins;
 
-    private final Function<TargetEvaluation, Optional<AffectedUsers>> affected;
+    private final Map<CdnId, AffectedUsers> affected;
 
     /** @param affected see {@link Evidence#users} */
-    FaultAttributor(List<TargetEvaluation> evaluations, Function<TargetEvaluation, Optional<AffectedUsers>> affected) {
+    FaultAttributor(List<TargetEvaluation> evaluations, Map<CdnId, AffectedUsers> affected) {
         this.affected = affected;
         this.all = evaluations.stream()
                 .filter(one -> one.probed() && !one.failsAtGate())
@@ -156,12 +158,16 @@ final class FaultAttributor {
 
     /** Whether another edge has only a regional outage, and serves clearly more users. Its evaluation shows only the regions that fail. */
     private boolean failsForMoreUsers(TargetEvaluation edge) {
-        return affected.apply(edge)
+        return affected(edge)
                 .filter(own -> edges.stream()
-                        .flatMap(other -> affected.apply(other).stream())
+                        .flatMap(other -> affected(other).stream())
                         .anyMatch(
                                 other -> other.regionalOutage() && own.failing().clearlyAbove(other.failing())))
                 .isPresent();
+    }
+
+    private Optional<AffectedUsers> affected(TargetEvaluation target) {
+        return Optional.ofNullable(affected.get(target.cdn()));
     }
 
     /**
@@ -256,7 +262,7 @@ final class FaultAttributor {
     private boolean allTargetsFail() {
         return all.size() >= SHARED_FAULT_TARGETS_MIN
                 && all.stream().allMatch(one -> one.state() == Verdict.State.UNHEALTHY && !one.cachePasses())
-                && all.stream().flatMap(one -> affected.apply(one).stream()).noneMatch(AffectedUsers::regionalOutage);
+                && all.stream().flatMap(one -> affected(one).stream()).noneMatch(AffectedUsers::regionalOutage);
     }
 
     /**

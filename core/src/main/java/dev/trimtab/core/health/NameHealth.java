@@ -14,6 +14,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -162,8 +163,8 @@ public final class NameHealth {
             Optional<AllAgentsOfAnswer> shared,
             SortedMap<CdnId, Verdict> before,
             Instant now) {
-        Function<TargetEvaluation, Optional<AffectedUsers>> affected =
-                target -> shared.flatMap(agents -> agents.affected(target));
+        Map<CdnId, AffectedUsers> affected =
+                shared.map(agents -> agents.affected(evaluations)).orElse(Map.of());
         FaultAttributor attributor = new FaultAttributor(evaluations, affected);
         TreeMap<CdnId, Verdict> next = new TreeMap<>();
         List<Vote> votes = List.of();
@@ -182,7 +183,7 @@ public final class NameHealth {
                     .filter(old -> old.state().usable() == finding.state().usable())
                     .map(old -> ClockSkewGuard.happened(old.sameUseSince(), now))
                     .orElse(now);
-            Optional<AffectedUsers> users = affected.apply(evaluation);
+            Optional<AffectedUsers> users = Optional.ofNullable(affected.get(evaluation.cdn()));
             // A target that is down in some regions can prove itself only in the others.
             Function<TargetEvaluation, List<CheckView>> failingChecks =
                     users.filter(AffectedUsers::regionalOutage).isPresent()

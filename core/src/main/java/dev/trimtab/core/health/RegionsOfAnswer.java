@@ -63,7 +63,7 @@ record RegionsOfAnswer(List<Region> regions) {
                 .toList());
     }
 
-    /** Empty if no region reports. Those that do stand for the silent ones only if they have most of the users. */
+    /** Empty if no region reports. Silent regions are left out only if the others have most of the users. */
     Optional<AffectedUsers> affected() {
         List<Region> reporting = regions.stream().filter(Region::reports).toList();
         if (reporting.isEmpty()) {

@@ -146,6 +146,11 @@ public record Verdict(
         return !votes.isEmpty();
     }
 
+    /** Empty unless it is down in some of the regions that get this answer, and works in others. */
+    public Optional<AffectedUsers> regionalOutage() {
+        return evidence.users().filter(AffectedUsers::regionalOutage);
+    }
+
     /** Whether it is DEGRADED because it is slow. */
     public boolean slowOnly() {
         return state == State.DEGRADED

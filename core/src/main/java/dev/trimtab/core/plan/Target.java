@@ -290,9 +290,9 @@ record Target(Situation situation, RegionId region, CdnId cdn) {
                         .anyMatch(probes -> probes.exceeds(part * applicationProbesRatio(), CERTAIN_ALPHA));
     }
 
-    /** Empty unless it is down in some of the regions that get this answer, and works in others. */
+    /** See {@link Verdict#regionalOutage}. */
     Optional<AffectedUsers> regionalOutage() {
-        return verdict().evidence().users().filter(AffectedUsers::regionalOutage);
+        return verdict().regionalOutage();
     }
 
     /** The part of an edge's probes that fetch pages. */

@@ -2,6 +2,7 @@ package dev.trimtab.core.plan;
 
 import dev.trimtab.core.health.Attribution;
 import dev.trimtab.core.health.Evidence;
+import dev.trimtab.core.health.FailureEstimate;
 import dev.trimtab.core.health.ProbeCounts;
 import dev.trimtab.core.health.Verdict;
 import java.time.Duration;
@@ -19,7 +20,7 @@ import java.util.stream.Stream;
  */
 public final class TargetComparison {
     /** Minimum reduction of failed requests for a partial move. */
-    static final double GAIN_MIN = 0.04;
+    static final double GAIN_MIN = FailureEstimate.GAIN_MIN;
 
     /**
      * From this reduction of failed requests on, all but a small share is moved. In a replay, a CDN failed 30 % of the

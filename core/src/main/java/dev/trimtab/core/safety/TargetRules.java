@@ -1,6 +1,5 @@
 package dev.trimtab.core.safety;
 
-import dev.trimtab.core.health.AffectedUsers;
 import dev.trimtab.core.health.Verdict;
 import dev.trimtab.core.intervention.Intervention;
 import dev.trimtab.core.name.CdnId;
@@ -174,10 +173,7 @@ public final class TargetRules {
             Verdict verdict = byCdn.get(cdn);
             if (verdict == null
                     || !verdict.state().fails()
-                    || verdict.evidence()
-                            .users()
-                            .filter(AffectedUsers::regionalOutage)
-                            .isPresent()) {
+                    || verdict.regionalOutage().isPresent()) {
                 return false;
             }
         }

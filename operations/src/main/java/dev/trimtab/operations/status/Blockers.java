@@ -1,7 +1,6 @@
 package dev.trimtab.operations.status;
 
 import dev.trimtab.core.gate.OriginGate;
-import dev.trimtab.core.health.AffectedUsers;
 import dev.trimtab.core.health.Verdict;
 import dev.trimtab.core.intervention.Intervention;
 import dev.trimtab.core.intervention.Interventions;
@@ -773,10 +772,7 @@ final class Blockers {
     }
 
     private boolean regionalOutage(CdnId cdn) {
-        return name.verdict(region, cdn)
-                .flatMap(verdict -> verdict.evidence().users())
-                .filter(AffectedUsers::regionalOutage)
-                .isPresent();
+        return name.verdict(region, cdn).flatMap(Verdict::regionalOutage).isPresent();
     }
 
     private List<CdnId> usable() {

@@ -57,7 +57,7 @@ record TargetFault(boolean down, int failedBp, SortedMap<Network, Integer> only)
     /** Empty when no more requests fail than now and then. */
     static Optional<TargetFault> of(Spec spec, NameView name, Verdict verdict, Instant now) {
         boolean down = down(spec, name, verdict);
-        Optional<AffectedUsers> inSomeRegions = verdict.evidence().users().filter(AffectedUsers::regionalOutage);
+        Optional<AffectedUsers> inSomeRegions = verdict.regionalOutage();
         if (inSomeRegions.isPresent()) {
             return Optional.of(
                     ofAll(down, Math.max(LEAST_BP, bp(inSomeRegions.get().failingNow()))));
