@@ -95,7 +95,7 @@ public record Evidence(
         return copy(factor, users);
     }
 
-    Evidence with(AffectedUsers affected) {
+    public Evidence with(AffectedUsers affected) {
         return copy(latencyFactor, Optional.of(affected));
     }
 

@@ -4,9 +4,11 @@ import dev.trimtab.builder.CdnSpecBuilder;
 import dev.trimtab.builder.NameSpecBuilder;
 import dev.trimtab.builder.SpecBuilder;
 import dev.trimtab.builder.Specs;
+import dev.trimtab.core.health.AffectedUsers;
 import dev.trimtab.core.health.Attribution;
 import dev.trimtab.core.health.CheckHealth;
 import dev.trimtab.core.health.Evidence;
+import dev.trimtab.core.health.FailureEstimate;
 import dev.trimtab.core.health.HealthState;
 import dev.trimtab.core.health.ProbeCounts;
 import dev.trimtab.core.health.RecoveryProof;
@@ -189,6 +191,20 @@ final class PlanBench {
                                 old != null && old.state().usable() == state.usable() ? old.sameUseSince() : now));
     }
 
+    /** An outage for this part of the users who get the answer of {@code default}. The verdict has the probes of their regions only. */
+    void downFor(CdnId cdn, double users) {
+        says(cdn, Verdict.State.UNHEALTHY, 1);
+        affects(cdn, users);
+    }
+
+    /** Adds to a verdict that the CDN is down for this part of the users who get the answer of {@code default}. */
+    void affects(CdnId cdn, double down) {
+        AffectedUsers users =
+                new AffectedUsers(new FailureEstimate(down, down, down), down, down, down > 0 && down < 1);
+        verdicts.get(RegionId.DEFAULT)
+                .compute(cdn, (id, old) -> copy(old, old.evidence().with(users), old.proof()));
+    }
+
     /** An outage that an agent has just reported. Other verdicts here have no votes, like assumed ones. */
     void reportedDown(RegionId region, CdnId cdn) {
         says(region, cdn, Verdict.State.UNHEALTHY, 1);
@@ -219,21 +235,23 @@ final class PlanBench {
     /** Proof that a CDN works since others failed; assumed for verdicts that a test sets. */
     void proof(CdnId cdn, RecoveryProof proof) {
         verdicts.values()
-                .forEach(region -> region.computeIfPresent(
-                        cdn,
-                        (id, old) -> new Verdict(
-                                old.target(),
-                                old.region(),
-                                old.state(),
-                                old.since(),
-                                old.cause(),
-                                old.reporting(),
-                                old.agreeing(),
-                                old.votes(),
-                                old.reason(),
-                                old.attribution(),
-                                old.evidence(),
-                                proof)));
+                .forEach(region -> region.computeIfPresent(cdn, (id, old) -> copy(old, old.evidence(), proof)));
+    }
+
+    private static Verdict copy(Verdict old, Evidence evidence, RecoveryProof proof) {
+        return new Verdict(
+                old.target(),
+                old.region(),
+                old.state(),
+                old.since(),
+                old.cause(),
+                old.reporting(),
+                old.agreeing(),
+                old.votes(),
+                old.reason(),
+                old.attribution(),
+                evidence,
+                proof);
     }
 
     void says(CdnId cdn, Verdict.State state, double fails) {
