@@ -98,11 +98,11 @@ record Drains(Situation situation, RegionId region, Planner.Refused refused) imp
     /**
      * Whether a drain waits for the verdict on a target. One that has been UNKNOWN only since the drain began may be new, or its
      * fault may be the reason why the users are still here. One whose last verdict was a failure needs an override, unless
-     * the same is true of the drained target.
+     * the same is true of the drained target, or it is {@link Target#seenToReplace} that.
      */
     private static boolean awaitsVerdict(Intervention.Drain drain, Target from, Target to) {
         return (to.is(Verdict.State.UNKNOWN)
                         && to.verdict().since().isAfter(drain.claim().since()))
-                || (to.mayStillFail() && !from.mayStillFail() && !drain.overridesLiveEdge());
+                || (to.mayStillFail() && !from.mayStillFail() && !to.seenToReplace(from) && !drain.overridesLiveEdge());
     }
 }

@@ -516,6 +516,11 @@ public record Situation(
         return target(region, cdn).failsWhereKnown();
     }
 
+    /** See {@link Target#seenToReplace}. */
+    public boolean seenToReplace(RegionId region, CdnId cdn, CdnId dead) {
+        return target(region, cdn).seenToReplace(target(region, dead));
+    }
+
     /** See {@link Target#servesHalfOfPages}. */
     public boolean servesHalfOfPages(RegionId region, CdnId cdn) {
         return target(region, cdn).servesHalfOfPages();

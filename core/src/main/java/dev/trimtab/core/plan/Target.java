@@ -328,6 +328,22 @@ record Target(Situation situation, RegionId region, CdnId cdn) {
                         .equals(Set.of(Verdict.State.UNKNOWN, Verdict.State.UNHEALTHY));
     }
 
+    /**
+     * Whether the agents that still report here see it work, while another target is down for them and wherever it has a verdict. They are
+     * too few for a failover, but enough for a drain.
+     */
+    boolean seenToReplace(Target dead) {
+        Set<HealthState> seen = verdict().votes().stream()
+                .map(Vote::state)
+                .filter(state -> state != HealthState.UNKNOWN)
+                .collect(Collectors.toSet());
+        return dead.failsWhereKnown()
+                && dead.downIn().isPresent()
+                && is(Verdict.State.UNKNOWN)
+                && !failsWhereKnown()
+                && seen.equals(Set.of(HealthState.HEALTHY));
+    }
+
     /** Whether its verdict or one network says that part of the requests fail. */
     boolean showsErrors() {
         return (is(Verdict.State.DEGRADED) && !withoutErrors()) || downIn().isPresent();

@@ -82,6 +82,7 @@ public final class LastEdge {
         Predicate<CdnId> failed = cdn -> {
             Verdict verdict = situation.verdict(region, cdn);
             return verdict.state() != Verdict.State.ORIGIN_FAULT
+                    && !situation.seenToReplace(region, cdn, drain.cdn())
                     && (situation.targetStates().failedBefore(verdict, drain)
                             || (situation.failsWhereKnown(region, cdn)
                                     && !situation.failsWhereKnown(region, drain.cdn()))

@@ -708,4 +708,24 @@ class DrainsTest {
                 end 16m
                 """.formatted(errors, seed)).refused()).hasSize(refused ? 1 : 0);
     }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            3m fail a 0% *;10m fail b 100% *               | a
+            3m fail a 0% default;10m fail b 100% *         | b
+            3m fail a 0% *;10m fail b 100% default         | b
+            3m fail a 0% *;10m fail b 100% *;2m silent de-2 | b
+            """)
+    void without_a_quorum_users_leave_a_dead_cdn_for_one_that_failed_earlier_if_an_agent_there_confirms_both(
+            String events, String expected) {
+        assertThat(lastSharesIn("de", """
+                region de 50%
+                edge a weight=50
+                edge b weight=50
+                1m fail a 100% *
+                2m silent de-0,de-1
+                12m drain d b * until 1h
+                end 14m
+                """ + events.replace(';', '\n'))).containsOnlyKeys(expected);
+    }
 }
