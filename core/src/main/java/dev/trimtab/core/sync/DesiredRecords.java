@@ -50,6 +50,9 @@ public record DesiredRecords(
         PublishSpec.Drift driftPolicy,
         SortedMap<ProviderId, DriftDecision> drift,
         boolean settled) {
+    static final String TO_FAILING_TARGET =
+            "records stay unchanged: the plan would move users to a failing target or a sorry page";
+
     /** What may be done with the records at the providers. */
     public enum Access {
         WRITE,
@@ -156,9 +159,7 @@ public record DesiredRecords(
                 }
             }
         }
-        return targets.worse(gainsBp)
-                ? Optional.of("records stay unchanged: the plan would move users to a failing target or a sorry page")
-                : Optional.empty();
+        return targets.worse(gainsBp) ? Optional.of(TO_FAILING_TARGET) : Optional.empty();
     }
 
     /** Whether the served records send users to a failing target and the plan does not. */

@@ -413,6 +413,11 @@ public record SyncStatus(
         return hold.filter(found -> found.kind() == Hold.Kind.RECORD && !inSync() && trouble.equals(found.sentence()));
     }
 
+    /** Whether the provider works, and the plan is not written because it would move users to a failing target. */
+    public boolean planWouldHarm() {
+        return trouble.equals(DesiredRecords.TO_FAILING_TARGET);
+    }
+
     /** A plan is about to be written. */
     SyncStatus sends(Generation plan, Instant now) {
         return progress(state, attempts, deferredSince, retryAt, trouble, sent.next(plan, now), Optional.empty());

@@ -361,12 +361,11 @@ final class Blockers {
             // Only the leader reads the providers often enough to know.
             return noLeader();
         }
-        boolean left = observes()
-                && name.publication()
-                        .filter(plan -> plan.move() != Move.OPERATOR)
-                        .isPresent();
-        return freeze().or(() -> name.spec().steered() ? Optional.empty() : Optional.of(notSteered()))
-                .or(() -> left
+        boolean byOperator = name.publication().orElseThrow().move() == Move.OPERATOR;
+        return freezeOfWrites(
+                        byOperator && interventions.changeSharesOf(name.spec().name()))
+                .or(() -> name.spec().steered() ? Optional.empty() : Optional.of(notSteered()))
+                .or(() -> observes() && !byOperator
                         ? Optional.of(
                                 unwritable().orElseGet(this::onlyOnRequest).observed())
                         : Optional.empty())
@@ -387,9 +386,26 @@ final class Blockers {
         if (!refuses(syncStatus) && !slow) {
             return Optional.empty();
         }
+        Blocker behind =
+                provider(syncStatus.provider().value(), Sentence.NOT_ACCEPTED, name.whyUnwrittenAt(syncStatus));
+        return Optional.of(syncStatus.planWouldHarm() ? untilPlanChanges(behind, syncStatus) : behind);
+    }
 
-        return Optional.of(
-                provider(syncStatus.provider().value(), Sentence.NOT_ACCEPTED, name.whyUnwrittenAt(syncStatus)));
+    /** The provider works. What helps is the end of the drain or pin that keeps the plan on a failing target, maybe in another region. */
+    private Blocker untilPlanChanges(Blocker behind, SyncStatus provider) {
+        Plan plan = name.publication().orElseThrow().plan();
+        return name.situation(round).avoided().stream()
+                .sorted()
+                .filter(to -> provider.held()
+                        .filter(held -> held.shares(to.region()).of(to.cdn()) + Shares.PROVIDER_ROUNDING_BP
+                                <= plan.in(to.region()).of(to.cdn()))
+                        .isPresent())
+                .map(to -> new Blockers(round, name, to.region(), to.cdn()))
+                .flatMap(there -> there.pin().or(() -> there.drained(there.usable())).stream())
+                .findFirst()
+                .map(command ->
+                        new Blocker(behind.kind(), behind.id(), behind.why() + ". " + command.why(), command.lift()))
+                .orElseGet(() -> behind.with(Remedy.Look.explain(name.spec().name())));
     }
 
     /** A person has created a hold record, like a release without the API. */
@@ -418,11 +434,15 @@ final class Blockers {
         if (decision.writes()) {
             return Optional.empty();
         }
-        boolean released = interventions.releaseOf(name.spec().name()).isPresent();
-        Optional<Blocker> held = decision.move() == Move.OPERATOR && !released ? Optional.empty() : freeze();
+        Optional<Blocker> held = freezeOfWrites(decision.move() == Move.OPERATOR);
         boolean asks = decision.disposition() == Decision.Disposition.AWAIT_APPROVAL
                 || (name.spec().automation() == Automation.RECOMMEND && decision.move() != Move.OPERATOR);
         return held.or(this::noLeader).or(() -> asks ? decision.wanted().map(this::approval) : Optional.empty());
+    }
+
+    /** Only a release holds an operator's drain or pin. */
+    private Optional<Blocker> freezeOfWrites(boolean byOperator) {
+        return byOperator && interventions.releaseOf(name.spec().name()).isEmpty() ? Optional.empty() : freeze();
     }
 
     private Optional<Blocker> freeze() {

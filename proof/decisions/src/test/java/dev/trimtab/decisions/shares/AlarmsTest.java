@@ -608,4 +608,50 @@ class AlarmsTest {
                 end 11m
                 """)).contains("the CDNs that work are full").doesNotContain("undrain");
     }
+
+    @ParameterizedTest
+    @CsvSource({"drain d a * until 1h, Provider dns2 has not confirmed", "fail a 100% *, trimtab unfreeze f"})
+    void a_freeze_is_blamed_for_an_unwritten_plan_unless_that_follows_a_command(String change, String cause) {
+        String events = """
+                edge a weight=50
+                edge b weight=50
+                provider dns1 powerdns
+                provider dns2 powerdns
+                1m api dns2 fails
+                2m %s
+                3m freeze f everything until 1h
+                4m fail a 100%% *
+                end 5m
+                """.formatted(change);
+
+        assertThat(alarms(events)).contains(cause);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"pin c1 default b=100, unpin c1", "drain c1 a default, undrain c1"})
+    void an_alarm_names_the_command_for_which_a_working_provider_gets_no_failover(String command, String remedy) {
+        String events = """
+                region default 60%%
+                region de 40%%
+                edge a weight=50
+                edge b weight=50
+                provider dns1 powerdns
+                provider dns2 powerdns
+                1m api dns2 fails
+                2m %s until 2h
+                3m fail b 100%% default
+                4m api dns2 works
+                6m fail a 100%% de
+                end 8m
+                """.formatted(command);
+
+        assertThat(alarms(events))
+                .containsPattern("to a failing target or a sorry page\\. [^.]+\\. What helps: trimtab " + remedy)
+                .doesNotContain("provider check");
+        assertThat(Runs.run(events + "7m end c1").shares())
+                .filteredOn(answer ->
+                        answer.provider().equals("dns2") && answer.region().equals("de"))
+                .last()
+                .satisfies(answer -> assertThat(answer.bp()).containsOnlyKeys("b"));
+    }
 }
