@@ -400,12 +400,18 @@ final class Blockers {
                         .filter(held -> held.shares(to.region()).of(to.cdn()) + Shares.PROVIDER_ROUNDING_BP
                                 <= plan.in(to.region()).of(to.cdn()))
                         .isPresent())
-                .map(to -> new Blockers(round, name, to.region(), to.cdn()))
-                .flatMap(there -> there.pin().or(() -> there.drained(there.usable())).stream())
+                .flatMap(to -> new Blockers(round, name, to.region(), to.cdn()).withCommand(behind).stream())
                 .findFirst()
-                .map(command ->
-                        new Blocker(behind.kind(), behind.id(), behind.why() + ". " + command.why(), command.lift()))
                 .orElseGet(() -> behind.with(Remedy.Look.explain(name.spec().name())));
+    }
+
+    /** Adds the pin, or the drain of a working target, that keeps the users here. */
+    private Optional<Blocker> withCommand(Blocker found) {
+        return Stream.<Intervention>concat(
+                        publishedPin().stream(), usable().stream().flatMap(cdn -> drain(cdn).stream()))
+                .findFirst()
+                .map(one -> new Blocker(
+                        found.kind(), found.id(), found.why() + ". " + described(one), lifted(one, thenDrain())));
     }
 
     /** A person has created a hold record, like a release without the API. */
