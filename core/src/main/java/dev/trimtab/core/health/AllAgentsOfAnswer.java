@@ -52,7 +52,7 @@ final class AllAgentsOfAnswer {
                 .toList();
     }
 
-    /** Empty without configured {@code users}. */
+    /** By target; has no entries without configured {@code users}. */
     Map<CdnId, AffectedUsers> affected(List<TargetEvaluation> deciding) {
         Map<CdnId, AffectedUsers> all = new TreeMap<>();
         deciding.forEach(target -> affected(target).ifPresent(found -> all.put(target.cdn(), found)));

@@ -210,7 +210,7 @@ record Destinations(Situation situation, RegionId region, Planner.Refused refuse
     }
 
     private static Rank rank(Target to, boolean in) {
-        if (to.mayStillFail() || to.failsWhereKnown()) {
+        if ((to.mayStillFail() && to.others().noneMatch(to::seenToReplace)) || to.failsWhereKnown()) {
             return Rank.PROBABLY_DEAD;
         }
         if (to.unhealthy()) {
@@ -258,7 +258,7 @@ record Destinations(Situation situation, RegionId region, Planner.Refused refuse
         }
         boolean workedWhenLastSeen = edge.is(Verdict.State.UNKNOWN)
                 && (edge.returning() || !edge.remembered().afterFault());
-        return workedWhenLastSeen || edge.withoutErrors() || OriginErrors.explain(edge)
+        return workedWhenLastSeen || edge.seenToWork() || edge.withoutErrors() || OriginErrors.explain(edge)
                 ? Rank.WITHOUT_ERRORS
                 : Rank.DOUBTFUL;
     }

@@ -5,6 +5,7 @@ import dev.trimtab.core.health.AffectedUsers;
 import dev.trimtab.core.health.Attribution;
 import dev.trimtab.core.health.Evidence;
 import dev.trimtab.core.health.HealthState;
+import dev.trimtab.core.health.ProbeCounts;
 import dev.trimtab.core.health.Verdict;
 import dev.trimtab.core.health.Vote;
 import dev.trimtab.core.intervention.Intervention;
@@ -328,20 +329,18 @@ record Target(Situation situation, RegionId region, CdnId cdn) {
                         .equals(Set.of(Verdict.State.UNKNOWN, Verdict.State.UNHEALTHY));
     }
 
-    /**
-     * Whether the agents that still report here see it work, while another target is down for them and wherever it has a verdict. They are
-     * too few for a failover, but enough for a drain.
-     */
-    boolean seenToReplace(Target dead) {
-        Set<HealthState> seen = verdict().votes().stream()
-                .map(Vote::state)
-                .filter(state -> state != HealthState.UNKNOWN)
-                .collect(Collectors.toSet());
-        return dead.failsWhereKnown()
-                && dead.downIn().isPresent()
-                && is(Verdict.State.UNKNOWN)
+    /** Whether it has no verdict here, but all probes of the remaining agents have passed for minutes. That is too little for automation. */
+    boolean seenToWork() {
+        ProbeCounts window = verdict().evidence().window();
+        return is(Verdict.State.UNKNOWN)
                 && !failsWhereKnown()
-                && seen.equals(Set.of(HealthState.HEALTHY));
+                && window.probes() >= TargetComparison.LOOKS_MIN
+                && window.failed() == 0;
+    }
+
+    /** The same while another target is down for these agents, and wherever it has a verdict. Its users have little to lose. */
+    boolean seenToReplace(Target dead) {
+        return seenToWork() && dead.failsWhereKnown() && dead.downIn().isPresent();
     }
 
     /** Whether its verdict or one network says that part of the requests fail. */

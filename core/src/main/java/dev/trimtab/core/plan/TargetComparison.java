@@ -88,7 +88,7 @@ public final class TargetComparison {
     private static final double ONE_NETWORK_PART = 0.8;
 
     /** Minimum number of probes for a failure ratio. */
-    private static final int LOOKS_MIN = 20;
+    static final int LOOKS_MIN = 20;
 
     private TargetComparison() {}
 

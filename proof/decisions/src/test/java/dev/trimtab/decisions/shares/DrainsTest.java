@@ -728,4 +728,21 @@ class DrainsTest {
                 end 14m
                 """ + events.replace(';', '\n'))).containsOnlyKeys(expected);
     }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"2m", "8m"})
+    void without_a_quorum_a_drain_prefers_a_recovered_cdn_to_the_origin(String silentFrom) {
+        assertThat(lastSharesIn("de", """
+                region de 50%%
+                edge a weight=50
+                edge b weight=50
+                origin o
+                1m fail a 100%% *
+                3m fail a 0%% *
+                %s silent de-0,de-1
+                15m fail b 100%% *
+                16m drain d b * until 1h
+                end 18m
+                """.formatted(silentFrom))).containsOnlyKeys("a");
+    }
 }
