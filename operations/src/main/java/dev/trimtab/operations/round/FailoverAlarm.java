@@ -38,6 +38,9 @@ final class FailoverAlarm {
     /** During many errors, a destination is proven again within this time, and the real blocker shows. */
     private static final Duration PROOF_GAP_MAX = Duration.ofMinutes(1);
 
+    /** One outage reaches the verdicts of all names and regions within this time, and raises one alarm. */
+    private static final Duration SPREADS_WITHIN = Duration.ofMinutes(1);
+
     private final EventSink events;
     private final TreeSet<SteeredName> failing = new TreeSet<>();
     private final Map<String, Open> open = new TreeMap<>();
@@ -46,12 +49,22 @@ final class FailoverAlarm {
     /**
      * The alarm about one cause.
      *
+     * @param raised what its last event said
      * @param named the CDNs whose users it has kept so far
      * @param confirmedAt when it was last known to keep users
      */
-    private record Open(BlockedFailover last, Set<CdnId> named, Instant confirmedAt) {
+    private record Open(BlockedFailover raised, BlockedFailover last, Set<CdnId> named, Instant confirmedAt) {
+        /** Whether an operator who has read its last event would miss something. */
+        boolean outdatedBy(BlockedFailover present, RoundView round) {
+            boolean anotherCdn =
+                    !named.containsAll(present.cdns()) && !present.blocker().noBetterTarget();
+            boolean moreUsers =
+                    present.doubles(raised) && raised.at().isBefore(present.at().minus(SPREADS_WITHIN));
+            return anotherCdn || moreUsers || worsensTo(present) || present.needsNextApproval(round, raised.at());
+        }
+
         /** Whether nearly all requests fail now, after minutes in which too few did for a failover. */
-        boolean worsensTo(BlockedFailover present) {
+        private boolean worsensTo(BlockedFailover present) {
             return present.nearlyAllFail() && last.at().isBefore(present.at().minus(OVER_AFTER));
         }
 
@@ -89,7 +102,8 @@ final class FailoverAlarm {
         failing.removeIf(name -> round.names().get(name) == null);
         failing.forEach(name -> names.add(Objects.requireNonNull(round.names().get(name), "asked just now")));
         Map<String, BlockedFailover> blocked = new TreeMap<>();
-        BlockedFailover.of(round, names).stream()
+        List<BlockedFailover> all = BlockedFailover.of(round, names);
+        all.stream()
                 .filter(BlockedFailover::pages)
                 .forEach(one -> blocked.putIfAbsent(one.blocker().key(), one));
         blocked.forEach((cause, one) -> {
@@ -98,11 +112,11 @@ final class FailoverAlarm {
                 return;
             }
             Set<CdnId> named = new TreeSet<>(before == null ? Set.of() : before.named());
-            boolean anotherCdn = named.addAll(one.cdns());
-            open.put(cause, new Open(one, named, one.at()));
-            if (before == null
-                    || before.worsensTo(one)
-                    || (anotherCdn && !one.blocker().noBetterTarget())) {
+            named.addAll(one.cdns());
+            if (before != null && !before.outdatedBy(one, round)) {
+                open.put(cause, new Open(before.raised(), one, named, one.at()));
+            } else {
+                open.put(cause, new Open(one, one, named, one.at()));
                 events.accept(event(Event.Type.FAILOVER_BLOCKED, one, one.sentence(), now));
             }
         });
@@ -112,10 +126,10 @@ final class FailoverAlarm {
                 continue;
             }
             if (was.goesOnIn(round)) {
-                open.put(was.blocker().key(), new Open(was, alarm.named(), now));
+                open.put(was.blocker().key(), new Open(alarm.raised(), was, alarm.named(), now));
             } else {
                 open.remove(was.blocker().key());
-                events.accept(event(Event.Type.FAILOVER_UNBLOCKED, was, was.unblocked(blocked.values()), now));
+                events.accept(event(Event.Type.FAILOVER_UNBLOCKED, was, was.unblocked(all), now));
             }
         }
     }

@@ -25,6 +25,7 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -178,13 +179,19 @@ public record BlockedFailover(
             if (!impacts.possible(name)) {
                 continue;
             }
+            Instant settledBy = round.asOf(name.spec().name()).minus(SETTLES);
+            Predicate<FailingShare> settled =
+                    users -> users.down() && !users.seenSince().isAfter(settledBy);
             for (Impact impact : impacts.of(name)) {
+                if (impact.failing().stream().noneMatch(settled)) {
+                    continue;
+                }
+                // If the last target has just failed, its users count at once: the message says that nothing works.
                 impact.failing().stream()
-                        .filter(users -> users.down()
-                                && !round.asOf(name.spec().name())
-                                        .isBefore(users.seenSince().plus(SETTLES)))
-                        .forEach(users ->
-                                Blockers.of(round, users).ifPresent(blocker -> held.add(new Held(users, blocker))));
+                        .filter(FailingShare::down)
+                        .forEach(users -> Blockers.of(round, users)
+                                .filter(blocker -> settled.test(users) || blocker.nothingWorks())
+                                .ifPresent(blocker -> held.add(new Held(users, blocker))));
             }
         }
         return held;
@@ -329,6 +336,23 @@ public record BlockedFailover(
                         "since", began,
                         "cause", cause),
                 blocker.phrase());
+    }
+
+    /** Whether at least twice as many users are affected as earlier, however many of their requests fail. */
+    public boolean doubles(BlockedFailover earlier) {
+        return usersBp() >= Math.max(2 * earlier.usersBp(), earlier.usersBp() + GROWS_BP);
+    }
+
+    private long usersBp() {
+        return (long) errorsBp * Shares.WHOLE / Math.max(1, partBp);
+    }
+
+    /** Whether one of its names got a new plan after this time, and now waits for the next approval. */
+    public boolean needsNextApproval(RoundView round, Instant after) {
+        return blocker.kind() == Blocker.Kind.APPROVAL
+                && namesIn(round)
+                        .flatMap(name -> name.publication().stream())
+                        .anyMatch(plan -> plan.at().isAfter(after));
     }
 
     /** Whether none of its names uses its CDNs any more. */

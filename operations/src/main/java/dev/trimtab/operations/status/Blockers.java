@@ -388,11 +388,11 @@ final class Blockers {
         }
         Blocker behind =
                 provider(syncStatus.provider().value(), Sentence.NOT_ACCEPTED, name.whyUnwrittenAt(syncStatus));
-        return Optional.of(syncStatus.planWouldHarm() ? untilPlanChanges(behind, syncStatus) : behind);
+        return Optional.of(syncStatus.planWouldHarm() ? withRemedyForPlan(behind, syncStatus) : behind);
     }
 
     /** The provider works. What helps is the end of the drain or pin that keeps the plan on a failing target, maybe in another region. */
-    private Blocker untilPlanChanges(Blocker behind, SyncStatus provider) {
+    private Blocker withRemedyForPlan(Blocker behind, SyncStatus provider) {
         Plan plan = name.publication().orElseThrow().plan();
         return name.situation(round).avoided().stream()
                 .sorted()
@@ -400,13 +400,13 @@ final class Blockers {
                         .filter(held -> held.shares(to.region()).of(to.cdn()) + Shares.PROVIDER_ROUNDING_BP
                                 <= plan.in(to.region()).of(to.cdn()))
                         .isPresent())
-                .flatMap(to -> new Blockers(round, name, to.region(), to.cdn()).withCommand(behind).stream())
+                .flatMap(to -> new Blockers(round, name, to.region(), to.cdn()).withEndOfCommand(behind).stream())
                 .findFirst()
                 .orElseGet(() -> behind.with(Remedy.Look.explain(name.spec().name())));
     }
 
-    /** Adds the pin, or the drain of a working target, that keeps the users here. */
-    private Optional<Blocker> withCommand(Blocker found) {
+    /** The blocker with another remedy: end the pin, or the drain of a working target, that keeps the users here. */
+    private Optional<Blocker> withEndOfCommand(Blocker found) {
         return Stream.<Intervention>concat(
                         publishedPin().stream(), usable().stream().flatMap(cdn -> drain(cdn).stream()))
                 .findFirst()
@@ -753,7 +753,14 @@ final class Blockers {
     }
 
     private Blocker noQuorum(String why) {
-        return new Blocker(Kind.NO_QUORUM, "", why, new Remedy.Drain(target, "", Sentence.IF_ANOTHER_WORKS.text()));
+        // A drain goes to targets that were last seen failing only with an override.
+        boolean allFailed = usable().isEmpty()
+                && others(Verdict.State.UNKNOWN).stream()
+                        .flatMap(cdn -> name.verdict(region, cdn).stream())
+                        .allMatch(name.targetStates()::mayStillFail);
+        String override = allFailed ? Intervention.Drain.LIVE_EDGE : "";
+        return new Blocker(
+                Kind.NO_QUORUM, "", why, new Remedy.Drain(target, override, Sentence.IF_ANOTHER_WORKS.text()));
     }
 
     /** No other target is known to work. */

@@ -5,6 +5,8 @@ import static dev.trimtab.decisions.shares.Runs.lastShares;
 import static dev.trimtab.decisions.shares.Runs.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.trimtab.decisions.run.Trace;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -648,10 +650,92 @@ class AlarmsTest {
         assertThat(alarms(events))
                 .containsPattern("to a failing target or a sorry page\\. [^.]+\\. What helps: trimtab " + remedy)
                 .doesNotContain("provider check");
-        assertThat(Runs.run(events + "7m end c1").shares())
+        assertThat(run(events + "7m end c1").shares())
                 .filteredOn(answer ->
                         answer.provider().equals("dns2") && answer.region().equals("de"))
                 .last()
                 .satisfies(answer -> assertThat(answer.bp()).containsOnlyKeys("b"));
+    }
+
+    @Test
+    void a_second_approval_for_the_same_outage_raises_an_alarm_of_its_own() {
+        assertThat(blocked("""
+                edge a weight=100 warm=95% cold=0%
+                edge b warm=95% cold=0%
+                origin o capacity=20%
+                0s automation recommend
+                1m fail a 100% *
+                2m approve
+                end 10m
+                """))
+                .filteredOn(sentence -> sentence.contains("trimtab approve"))
+                .hasSize(2)
+                .doesNotHaveDuplicates();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"10, 2", "80, 1"})
+    void an_alarm_is_repeated_when_its_cause_holds_twice_as_many_users(int usersInDe, int alarms) {
+        assertThat(blocked("""
+                region de %d%%
+                region default %d%%
+                edge a weight=50
+                edge b weight=50
+                0s freeze f everything until 1h
+                1m fail a 100%% de
+                4m fail a 100%% *
+                end 10m
+                """.formatted(usersInDe, 100 - usersInDe))).hasSize(alarms);
+    }
+
+    @Test
+    void the_alarm_that_no_cdn_works_counts_the_users_of_the_last_one() {
+        assertThat(blocked("""
+                edge a weight=90 capacity=95%
+                edge b weight=10
+                2m fail b 100% *
+                15m fail a 100% *
+                end 17m
+                """))
+                .filteredOn(sentence -> sentence.contains("no other CDN works"))
+                .singleElement()
+                .asString()
+                .startsWith("All users");
+    }
+
+    @Test
+    void a_failover_that_mode_observe_still_holds_is_not_called_unblocked() {
+        assertThat(alarms("""
+                edge a weight=50
+                edge b weight=50
+                0s automation observe
+                1m pin p * a=100 until 10m
+                3m fail a 100% *
+                end 16m
+                """)).contains("another cause now blocks").doesNotContain("no longer blocked");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, false", "100, true"})
+    void without_a_quorum_the_advised_drain_has_the_override_that_it_needs(int failsAtA, boolean override) {
+        assertThat(blocked("""
+                edge a weight=100
+                static s
+                1m fail a 100%% *
+                4m fail a %d%% *
+                4m pin p * s=100 until 10m
+                6m silent default-0,default-1
+                end 12m
+                """.formatted(failsAtA)))
+                .filteredOn(sentence -> sentence.contains("trimtab drain s"))
+                .singleElement()
+                .matches(sentence -> sentence.contains("--override-rule live-edge") == override);
+    }
+
+    private static List<String> blocked(String text) {
+        return run(text).alarms().stream()
+                .filter(alarm -> alarm.type().equals("failover.blocked"))
+                .map(Trace.Alarm::sentence)
+                .toList();
     }
 }
