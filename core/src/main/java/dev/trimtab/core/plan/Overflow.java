@@ -66,7 +66,8 @@ record Overflow(Situation situation, RegionId region, Planner.Refused refused) {
         boolean works = to.healthy()
                 || (to.in() && to.withoutErrors())
                 || takesOverflowDespiteErrors(full, to, recovered)
-                || (to.slowEdge()
+                || (to.edge()
+                        && to.slowWithoutErrors()
                         && (recovered == Recovered.ANY
                                 || (!TargetComparison.hasErrors(to.verdict())
                                         && SignalGate.errors(to).isEmpty())));
@@ -99,7 +100,7 @@ record Overflow(Situation situation, RegionId region, Planner.Refused refused) {
         // With errors, it never completes a hold-down or a return.
         boolean outageOver = !(to.state() instanceof TargetState.Out)
                 || situation.reached(to.verdict().sameUseSince().plus(ReturnConditions.WORSE_AFTER));
-        if (!to.edge() || to.ending() || to.drained() || !outageOver || !to.failsPartly()) {
+        if (!to.edge() || to.drained() || !outageOver || !to.failsPartly()) {
             return false;
         }
         double tolerated = toleratedFailureRatio(full, recovered);

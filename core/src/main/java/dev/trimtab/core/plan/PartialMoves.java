@@ -108,7 +108,7 @@ record PartialMoves(Situation situation, RegionId region, Planner.Refused refuse
             return Optional.empty();
         }
         if (situation.originStandsIn(region)) {
-            return Optional.of("it is only slow, and the users on the origin move first");
+            return Optional.of("it is only slow, and other users are still on the origin");
         }
         return situation
                 .returnPauseEnds(region)

@@ -60,13 +60,16 @@ public final class TargetMemory {
                 : target.shareIn(accepted.get().plan());
     }
 
-    /** Notes how warm a cache is when its share changes, and when it stalls or fills again. */
+    /** Notes how warm a cache is when its share changes, when it stalls or fills again, and before the outage that emptied it is forgotten. */
     private StateWithRelapses withCache(Target target, StateWithRelapses next) {
         if (situation.current().isEmpty() || target.spec().cache().isEmpty()) {
             return next;
         }
         Optional<Instant> stalledAt = stalledAt(target);
+        boolean noLongerOut =
+                target.state().out().isPresent() && next.state().out().isEmpty();
         return afterBp(target) != target.heldBp()
+                        || noLongerOut
                         || !stalledAt.equals(next.cache().stalledAt())
                 ? next.with(new StateWithRelapses.Cache(target.cacheFilled(), now, stalledAt))
                 : next;
@@ -121,7 +124,7 @@ public final class TargetMemory {
             case TargetState.In in -> keptSmall(target) ? remembered.with(reducedWithoutMove(target)) : remembered;
             case TargetState.Out out ->
                 target.ending() && after == 0
-                        ? remembered.with(new TargetState.Eased(0, now, out.holdDown(), Optional.empty()))
+                        ? remembered.with(withoutReturn(target, out))
                         : back(target, noted(target, out));
             case TargetState.Eased eased -> back(target, noted(target, eased));
             case TargetState.Returning returning ->
@@ -130,6 +133,14 @@ public final class TargetMemory {
                         : back(target, returning);
             case TargetState.Drained drained -> remembered;
         };
+    }
+
+    /** Users do not return to a CDN whose contract ends. But it stays out for five minutes after a fault, as long as other moves avoid it. */
+    private TargetState withoutReturn(Target target, TargetState.Out out) {
+        Instant worksAgain = target.verdict().sameUseSince().plus(ReturnConditions.WORSE_AFTER);
+        return target.remembered().afterFault() && !situation.reached(worksAgain)
+                ? new TargetState.Out(out.since(), out.holdDown(), Optional.empty())
+                : new TargetState.Eased(0, now, out.holdDown(), Optional.empty());
     }
 
     /** Whether it has fewer users than it gets later. A fault then needs a hold-down, even if no users leave. */

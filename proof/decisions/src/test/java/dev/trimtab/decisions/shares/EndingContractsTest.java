@@ -2,12 +2,15 @@ package dev.trimtab.decisions.shares;
 
 import static dev.trimtab.decisions.shares.Runs.allShares;
 import static dev.trimtab.decisions.shares.Runs.lastShares;
+import static dev.trimtab.decisions.shares.Runs.lastSharesIn;
 import static dev.trimtab.decisions.shares.Runs.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** How users leave a CDN whose contract ends. */
 @Tag("slow")
@@ -293,5 +296,66 @@ class EndingContractsTest {
                 15m ending a
                 end 30m
                 """)).hasSize(1);
+    }
+
+    @Test
+    void a_slow_ending_cdn_makes_room_for_users_of_a_dead_one() {
+        assertThat(lastSharesIn("de", """
+                region de 50%
+                edge a weight=50
+                edge b weight=50 capacity=60%
+                1m ending a
+                3m slow a 300% *
+                10m fail a 100% de
+                end 12m
+                """)).containsOnlyKeys("b");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"slow a 300% *", "fail a 6% *"})
+    void an_ending_cdn_with_a_small_fault_relieves_an_overload_once(String fault) {
+        assertThat(run("""
+                region default 100%%
+                edge a weight=50
+                edge b weight=50 capacity=60%%
+                1m ending a
+                3m %s
+                40m demand 150%%
+                end 1h
+                """.formatted(fault)).shares())
+                .filteredOn(answer -> answer.t() >= 40 * 60)
+                .singleElement()
+                .satisfies(answer -> assertThat(answer.bp().get("b")).isLessThanOrEqualTo(4_000));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {4, 9})
+    void an_outage_empties_the_cache_of_an_ending_cdn(int otherFailsInMinute) {
+        assertThat(lastShares("""
+                edge a weight=50 warm=95%% cold=20%%
+                edge b weight=50 warm=95%% cold=20%%
+                origin o capacity=20%%
+                1m ending a
+                2m fail a 100%% *
+                3m fail a 0%% *
+                %1$dm fail b 100%% *
+                end %1$dm59s
+                """.formatted(otherFailsInMinute)).get("a")).isBetween(1_000, 2_000);
+    }
+
+    @Test
+    void an_ending_cdn_relieves_an_overload_five_minutes_after_its_outage() {
+        String events = """
+                edge a weight=50
+                edge b weight=50 capacity=80%
+                1m demand 60%
+                1m ending a
+                2m fail a 100% *
+                4m demand 120%
+                6m fail a 0% *
+                """;
+
+        assertThat(lastShares(events + "end 11m")).containsOnlyKeys("b");
+        assertThat(lastShares(events + "end 13m")).containsOnlyKeys("a", "b");
     }
 }
