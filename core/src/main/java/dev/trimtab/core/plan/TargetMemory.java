@@ -140,7 +140,7 @@ public final class TargetMemory {
         Instant worksAgain = target.verdict().sameUseSince().plus(ReturnConditions.WORSE_AFTER);
         return target.remembered().afterFault() && !situation.reached(worksAgain)
                 ? new TargetState.Out(out.since(), out.holdDown(), Optional.empty())
-                : new TargetState.Eased(0, now, out.holdDown(), Optional.empty());
+                : new TargetState.Eased(0, out.since(), out.holdDown(), Optional.empty());
     }
 
     /** Whether it has fewer users than it gets later. A fault then needs a hold-down, even if no users leave. */

@@ -358,4 +358,17 @@ class EndingContractsTest {
         assertThat(lastShares(events + "end 11m")).containsOnlyKeys("b");
         assertThat(lastShares(events + "end 13m")).containsOnlyKeys("a", "b");
     }
+
+    @Test
+    void a_recovery_in_one_region_does_not_delay_the_steps_of_another() {
+        assertThat(lastSharesIn("de", """
+                region de 50%
+                edge a weight=50
+                edge b weight=50
+                1m fail a 100% default
+                2m ending a
+                3m fail a 0% default
+                end 13m
+                """)).containsEntry("a", 2_000);
+    }
 }
