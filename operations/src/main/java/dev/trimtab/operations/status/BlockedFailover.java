@@ -179,22 +179,25 @@ public record BlockedFailover(
             if (!impacts.possible(name)) {
                 continue;
             }
-            Instant settledBy = round.asOf(name.spec().name()).minus(SETTLES);
-            Predicate<FailingShare> settled =
-                    users -> users.down() && !users.seenSince().isAfter(settledBy);
             for (Impact impact : impacts.of(name)) {
-                if (impact.failing().stream().noneMatch(settled)) {
-                    continue;
-                }
-                // If the last target has just failed, its users count at once: the message says that nothing works.
-                impact.failing().stream()
-                        .filter(FailingShare::down)
-                        .forEach(users -> Blockers.of(round, users)
-                                .filter(blocker -> settled.test(users) || blocker.nothingWorks())
-                                .ifPresent(blocker -> held.add(new Held(users, blocker))));
+                Instant settledBy = round.asOf(name.spec().name()).minus(SETTLES);
+                Predicate<FailingShare> settled = users -> !users.seenSince().isAfter(settledBy);
+                List<Held> there = held(round, impact, settled);
+                // The message says that no other target works. So the users of one that has just failed count at once.
+                boolean nothingWorks =
+                        there.stream().anyMatch(one -> one.blocker().nothingWorks());
+                held.addAll(there);
+                held.addAll(held(round, impact, users -> nothingWorks && !settled.test(users)));
             }
         }
         return held;
+    }
+
+    private static List<Held> held(RoundView round, Impact impact, Predicate<FailingShare> counts) {
+        return impact.failing().stream()
+                .filter(users -> users.down() && counts.test(users))
+                .flatMap(users -> Blockers.of(round, users).map(blocker -> new Held(users, blocker)).stream())
+                .toList();
     }
 
     record Held(FailingShare users, Blocker blocker) {
@@ -338,11 +341,13 @@ public record BlockedFailover(
                 blocker.phrase());
     }
 
-    /** Whether at least twice as many users are affected as earlier, however many of their requests fail. */
+    /** Whether it has spread to other names or regions, and affects at least twice as many users as earlier. */
     public boolean doubles(BlockedFailover earlier) {
-        return usersBp() >= Math.max(2 * earlier.usersBp(), earlier.usersBp() + GROWS_BP);
+        boolean samePlaces = names.equals(earlier.names) && regions.equals(earlier.regions);
+        return !samePlaces && usersBp() >= Math.max(2 * earlier.usersBp(), earlier.usersBp() + GROWS_BP);
     }
 
+    /** Like {@link #errorsBp}, however many of their requests fail. */
     private long usersBp() {
         return (long) errorsBp * Shares.WHOLE / Math.max(1, partBp);
     }
