@@ -40,7 +40,7 @@ public record Event(
         FAILOVER_BLOCKED(
                 "failover.blocked",
                 Severity.ALARM,
-                "Users stay on a failing target. Says what unblocks the failover. Another outage, approval or twice the users repeat it"),
+                "Users stay on a failing target. Names the remedy. Repeats for further CDNs, regions or approvals"),
         FAILOVER_UNBLOCKED("failover.unblocked", Severity.NOTICE, "A cause that blocked a failover is gone"),
         WRITE_ACCEPTED("write.accepted", Severity.NOTICE, "A provider has accepted new records"),
         WRITE_FAILED("write.failed", Severity.WARNING, "A provider has refused new records, or cannot be reached"),

@@ -329,16 +329,17 @@ record Target(Situation situation, RegionId region, CdnId cdn) {
                         .equals(Set.of(Verdict.State.UNKNOWN, Verdict.State.UNHEALTHY));
     }
 
-    /** Whether it has no verdict here, but all probes of the remaining agents have passed for minutes. That is too little for automation. */
+    /** Whether it has no verdict here, but the remaining agents have 20 recent probes without a failure, and no signal shows errors. */
     boolean seenToWork() {
         ProbeCounts window = verdict().evidence().window();
         return is(Verdict.State.UNKNOWN)
                 && !failsWhereKnown()
                 && window.probes() >= TargetComparison.LOOKS_MIN
-                && window.failed() == 0;
+                && window.failed() == 0
+                && SignalGate.errors(this).isEmpty();
     }
 
-    /** The same while another target is down for these agents, and wherever it has a verdict. Its users have little to lose. */
+    /** Whether it is {@link #seenToWork}, and another target is down for the same agents and wherever it has a verdict. */
     boolean seenToReplace(Target dead) {
         return seenToWork() && dead.failsWhereKnown() && dead.downIn().isPresent();
     }

@@ -135,7 +135,7 @@ public final class TargetMemory {
         };
     }
 
-    /** Users do not return to a CDN whose contract ends. But it stays out for five minutes after a fault, as long as other moves avoid it. */
+    /** Users do not return to a CDN whose contract ends. But after a fault it stays out for five minutes, so that other moves wait as they do for any CDN. */
     private TargetState withoutReturn(Target target, TargetState.Out out) {
         Instant worksAgain = target.verdict().sameUseSince().plus(ReturnConditions.WORSE_AFTER);
         return target.remembered().afterFault() && !situation.reached(worksAgain)
@@ -305,9 +305,9 @@ public final class TargetMemory {
         return later.complete(target.region(), target.cdn());
     }
 
-    /** The fault that a drained CDN had before, or has had since, with the present progress of its hold-down. */
+    /** The fault that a drained CDN had before, or has had since, with the present progress of its hold-down. One that ends is reduced without a fault. */
     private Optional<TargetState.Out> outDuringDrain(Target target) {
-        Optional<TargetState.Out> before = target.state() instanceof TargetState.Eased eased
+        Optional<TargetState.Out> before = target.state() instanceof TargetState.Eased eased && !target.ending()
                 ? Optional.of(new TargetState.Out(eased.steppedAt(), eased.holdDown(), eased.cleanSince()))
                 : target.state().out();
         return before.or(() -> Optional.of(new TargetState.Out(now, failback.holdDown(), Optional.empty()))

@@ -7,6 +7,7 @@ import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.name.Shares;
 import dev.trimtab.core.name.SteeredName;
+import dev.trimtab.core.plan.Move;
 import dev.trimtab.core.spec.FailureClass;
 import dev.trimtab.core.status.NameView;
 import dev.trimtab.core.status.RoundView;
@@ -352,12 +353,13 @@ public record BlockedFailover(
         return (long) errorsBp * Shares.WHOLE / Math.max(1, partBp);
     }
 
-    /** Whether one of its names got a new plan after this time, and now waits for the next approval. */
+    /** Whether one of its names had a plan approved after this time, and now waits for the next approval. */
     public boolean needsNextApproval(RoundView round, Instant after) {
         return blocker.kind() == Blocker.Kind.APPROVAL
                 && namesIn(round)
                         .flatMap(name -> name.publication().stream())
-                        .anyMatch(plan -> plan.at().isAfter(after));
+                        .anyMatch(plan ->
+                                plan.move() != Move.OPERATOR && plan.at().isAfter(after));
     }
 
     /** Whether none of its names uses its CDNs any more. */

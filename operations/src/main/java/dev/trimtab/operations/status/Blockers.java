@@ -753,12 +753,15 @@ final class Blockers {
     }
 
     private Blocker noQuorum(String why) {
-        // A drain goes to targets that were last seen failing only with an override.
-        boolean allFailed = usable().isEmpty()
+        // A drain goes to targets that were last seen failing only with an override. It is not advised while other
+        // regions see that fault.
+        Predicate<Verdict> mayHaveRecovered = verdict -> name.targetStates().mayStillFail(verdict)
+                && name.states(verdict.target().cdn()).stream().noneMatch(Verdict.State.UNHEALTHY::equals);
+        boolean needsOverride = usable().isEmpty()
                 && others(Verdict.State.UNKNOWN).stream()
                         .flatMap(cdn -> name.verdict(region, cdn).stream())
-                        .allMatch(name.targetStates()::mayStillFail);
-        String override = allFailed ? Intervention.Drain.LIVE_EDGE : "";
+                        .allMatch(mayHaveRecovered);
+        String override = needsOverride ? Intervention.Drain.LIVE_EDGE : "";
         return new Blocker(
                 Kind.NO_QUORUM, "", why, new Remedy.Drain(target, override, Sentence.IF_ANOTHER_WORKS.text()));
     }

@@ -732,6 +732,36 @@ class AlarmsTest {
                 .matches(sentence -> sentence.contains("--override-rule live-edge") == override);
     }
 
+    @Test
+    void no_override_is_advised_for_a_cdn_that_is_down_wherever_it_has_a_verdict() {
+        assertThat(alarms("""
+                region de 40%
+                region default 60%
+                edge a weight=50
+                edge b weight=50
+                1m fail a 100% *
+                2m blind a
+                2m silent de-1
+                4m fail b 100% de
+                end 5m
+                """)).contains("too few networks agree").doesNotContain("--override-rule");
+    }
+
+    @Test
+    void the_parts_of_a_drain_do_not_repeat_the_alarm_for_an_approval() {
+        assertThat(blocked("""
+                region de 40%
+                region default 60%
+                edge a weight=100 warm=95% cold=0%
+                edge b warm=95% cold=0%
+                origin o capacity=20%
+                0s automation recommend
+                1m fail a 100% de
+                2m drain d a default until 1h
+                end 11m
+                """)).hasSize(1);
+    }
+
     private static List<String> blocked(String text) {
         return run(text).alarms().stream()
                 .filter(alarm -> alarm.type().equals("failover.blocked"))

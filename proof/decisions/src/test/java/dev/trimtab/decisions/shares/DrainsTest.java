@@ -745,4 +745,36 @@ class DrainsTest {
                 end 18m
                 """.formatted(silentFrom))).containsOnlyKeys("a");
     }
+
+    @Test
+    void without_a_quorum_a_drain_prefers_the_origin_to_a_recovered_cdn_that_reports_errors() {
+        assertThat(lastSharesIn("de", """
+                region de 50%
+                edge a weight=50
+                edge b weight=50
+                origin o
+                1m fail a 100% *
+                3m fail a 0% *
+                4m silent de-0,de-1
+                5m signal a 60%
+                9m drain d b de until 1h
+                end 10m
+                """)).containsOnlyKeys("o");
+    }
+
+    @Test
+    void a_gap_in_the_verdict_of_a_drained_cdn_sends_nobody_to_one_that_is_down_elsewhere() {
+        assertThat(lastSharesIn("de", """
+                region de 50%
+                edge a weight=50
+                edge b weight=50
+                1m fail a 100% *
+                2m blind a
+                2m silent de-1
+                4m fail b 60% de
+                6m drain d b de until 1h
+                7m silent de-2
+                end 9m
+                """)).containsOnlyKeys("b");
+    }
 }

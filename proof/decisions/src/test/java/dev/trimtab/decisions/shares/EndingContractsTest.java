@@ -371,4 +371,17 @@ class EndingContractsTest {
                 end 13m
                 """)).containsEntry("a", 2_000);
     }
+
+    @Test
+    void a_short_drain_does_not_empty_the_cache_of_an_ending_cdn() {
+        assertThat(lastShares("""
+                edge a weight=50 warm=95% cold=20%
+                edge b weight=50 warm=95% cold=20%
+                origin o capacity=20%
+                1m ending a
+                2m drain d a * until 3m
+                4m fail b 100% *
+                end 5m
+                """)).containsOnlyKeys("a");
+    }
 }
