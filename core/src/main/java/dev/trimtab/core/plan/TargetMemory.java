@@ -135,12 +135,16 @@ public final class TargetMemory {
         };
     }
 
-    /** Users do not return to a CDN whose contract ends. But after a fault it stays out for five minutes, so that other moves wait as they do for any CDN. */
+    /** Users do not return to a CDN whose contract ends. It stays out for a while, so that other moves wait as they do for any CDN. */
     private TargetState withoutReturn(Target target, TargetState.Out out) {
-        Instant worksAgain = target.verdict().sameUseSince().plus(ReturnConditions.WORSE_AFTER);
-        return target.remembered().afterFault() && !situation.reached(worksAgain)
+        return failedLately(target)
                 ? new TargetState.Out(out.since(), out.holdDown(), Optional.empty())
                 : new TargetState.Eased(0, out.since(), out.holdDown(), Optional.empty());
+    }
+
+    private boolean failedLately(Target target) {
+        return target.remembered().afterFault()
+                && !situation.reached(target.verdict().sameUseSince().plus(ReturnConditions.WORSE_AFTER));
     }
 
     /** Whether it has fewer users than it gets later. A fault then needs a hold-down, even if no users leave. */

@@ -12,8 +12,10 @@ import dev.trimtab.core.health.Verdict.State;
 import dev.trimtab.core.intervention.Intervention;
 import dev.trimtab.core.intervention.Interventions;
 import dev.trimtab.core.name.CdnId;
+import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.spec.CdnSpec;
 import java.time.Duration;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -108,6 +110,41 @@ class ExcludedTargetsTest {
         drainInAfrica("live-edge");
         assertThat(bench.share(EU, C)).isZero();
         assertThat(bench.share(AF, A)).isZero();
+    }
+
+    @Test
+    void without_a_quorum_drained_users_go_to_a_cdn_whose_probes_pass_before_the_origin() {
+        PlanBench one = new PlanBench();
+        one.round();
+        one.says(B, State.UNHEALTHY, 1);
+        one.after(MOMENT);
+        one.says(B, State.HEALTHY, 0);
+        one.after(MOMENT);
+        List.of(A, B, ORIGIN).forEach(cdn -> one.says(cdn, State.UNKNOWN, 0));
+        one.after(Duration.ofMinutes(2));
+        Intervention.Claim claim =
+                new Intervention.Claim("operator", "maintenance", one.now, one.now.plusSeconds(3_600), new TreeSet<>());
+        one.interventions =
+                new Interventions(List.of(new Intervention.Drain("d1", A, new TreeSet<>(), new TreeSet<>(), claim)));
+
+        one.after(MOMENT);
+
+        assertThat(one.share(B)).isEqualTo(10_000);
+    }
+
+    @Test
+    void an_ending_cdn_stays_out_for_five_minutes_after_an_outage() {
+        PlanBench one = new PlanBench();
+        one.round();
+        one.cdn(Specs.edge(A).endsOn(LocalDate.parse("2026-11-26")));
+        one.says(A, State.UNHEALTHY, 1);
+        one.after(MOMENT);
+        one.says(A, State.HEALTHY, 0);
+
+        one.after(Duration.ofMinutes(4));
+        assertThat(one.targetStates.of(RegionId.DEFAULT, A).state()).isInstanceOf(TargetState.Out.class);
+        one.after(Duration.ofMinutes(2));
+        assertThat(one.targetStates.allIn()).isTrue();
     }
 
     private void drainInAfrica(String... overrides) {
