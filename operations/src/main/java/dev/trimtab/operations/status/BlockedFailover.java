@@ -358,8 +358,10 @@ public record BlockedFailover(
         return blocker.kind() == Blocker.Kind.APPROVAL
                 && namesIn(round)
                         .flatMap(name -> name.publication().stream())
-                        .anyMatch(plan ->
-                                plan.move() != Move.OPERATOR && plan.at().isAfter(after));
+                        // A later time comes from a clock that was ahead.
+                        .filter(plan ->
+                                plan.move() != Move.OPERATOR && !plan.at().isAfter(round.at()))
+                        .anyMatch(plan -> plan.at().isAfter(after));
     }
 
     /** Whether none of its names uses its CDNs any more. */

@@ -120,6 +120,17 @@ class BlockedFailoverTest {
     }
 
     @Test
+    void a_plan_from_a_clock_that_was_ahead_does_not_repeat_the_alarm_for_an_approval() {
+        world.run(Duration.ofMinutes(1));
+        world.configure(Automation.RECOMMEND);
+        world.now = world.now.minus(Duration.ofHours(1));
+        world.run(Duration.ofMinutes(1));
+
+        assertThat(afterTenSeconds().blocker().kind()).isEqualTo(Blocker.Kind.APPROVAL);
+        assertThat(alarms()).hasSize(1);
+    }
+
+    @Test
     void an_observed_name_is_listed_without_an_alarm() {
         world.run(Duration.ofMinutes(1));
         world.configure(Automation.OBSERVE);
