@@ -45,10 +45,7 @@ class ExcludedTargetsTest {
     @Test
     void a_first_plan_waits_while_only_a_drained_edge_works() {
         List.of(A, ORIGIN).forEach(cdn -> bench.says(cdn, State.UNHEALTHY, 1));
-        Intervention.Claim claim = new Intervention.Claim(
-                "operator", "maintenance", bench.now, bench.now.plus(Duration.ofHours(1)), new TreeSet<>());
-        bench.interventions = Interventions.at(
-                bench.now, List.of(new Intervention.Drain("d1", B, new TreeSet<>(), new TreeSet<>(), claim)));
+        bench.drain(B);
 
         assertThat(bench.offered().holds()).isTrue();
         assertThat(bench.offered().because()).contains("every target that works is drained, excluded or ends");
@@ -122,10 +119,7 @@ class ExcludedTargetsTest {
         one.after(MOMENT);
         List.of(A, B, ORIGIN).forEach(cdn -> one.says(cdn, State.UNKNOWN, 0));
         one.after(Duration.ofMinutes(2));
-        Intervention.Claim claim =
-                new Intervention.Claim("operator", "maintenance", one.now, one.now.plusSeconds(3_600), new TreeSet<>());
-        one.interventions =
-                new Interventions(List.of(new Intervention.Drain("d1", A, new TreeSet<>(), new TreeSet<>(), claim)));
+        one.drain(A);
 
         one.after(MOMENT);
 
@@ -148,10 +142,8 @@ class ExcludedTargetsTest {
     }
 
     private void drainInAfrica(String... overrides) {
-        Intervention.Claim claim = new Intervention.Claim(
-                "operator", "maintenance", bench.now, bench.now.plusSeconds(3_600), new TreeSet<>(List.of(overrides)));
-        bench.interventions = new Interventions(
-                List.of(new Intervention.Drain("d1", A, new TreeSet<>(), new TreeSet<>(List.of(AF)), claim)));
+        bench.interventions = new Interventions(List.of(
+                new Intervention.Drain("d1", A, new TreeSet<>(), new TreeSet<>(List.of(AF)), bench.claim(overrides))));
         bench.after(MOMENT);
     }
 

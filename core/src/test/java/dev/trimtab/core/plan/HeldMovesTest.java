@@ -231,8 +231,7 @@ class HeldMovesTest {
     }
 
     private Intervention drain(CdnId cdn, RegionId region, String... overrides) {
-        Intervention.Claim claim = new Intervention.Claim(
-                "operator", "maintenance", bench.now, bench.now.plusSeconds(3_600), new TreeSet<>(List.of(overrides)));
-        return new Intervention.Drain(cdn + "-" + region, cdn, new TreeSet<>(), new TreeSet<>(List.of(region)), claim);
+        return new Intervention.Drain(
+                cdn + "-" + region, cdn, new TreeSet<>(), new TreeSet<>(List.of(region)), bench.claim(overrides));
     }
 }

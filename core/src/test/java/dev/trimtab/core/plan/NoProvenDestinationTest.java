@@ -9,16 +9,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.trimtab.builder.Specs;
 import dev.trimtab.core.health.RecoveryProof;
 import dev.trimtab.core.health.Verdict.State;
-import dev.trimtab.core.intervention.Intervention;
-import dev.trimtab.core.intervention.Interventions;
 import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.spec.Automation;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
 /** Users are moved only to a target that was seen to work after theirs had failed. */
@@ -71,10 +67,7 @@ class NoProvenDestinationTest {
         bench.edge(C, 30);
         bench.says(C, State.HEALTHY, 0);
         bench.round();
-        Intervention.Claim claim = new Intervention.Claim(
-                "ann", "an upgrade", bench.now, bench.now.plus(Duration.ofHours(1)), new TreeSet<>());
-        bench.interventions = Interventions.at(
-                bench.now, List.of(new Intervention.Drain("d1", A, new TreeSet<>(), new TreeSet<>(), claim)));
+        bench.drain(A);
         bench.says(A, State.UNHEALTHY, 1);
         bench.after(MOMENT);
         int before = bench.share(B);

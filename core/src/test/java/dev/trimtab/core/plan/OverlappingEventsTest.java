@@ -125,7 +125,7 @@ class OverlappingEventsTest {
     void a_fault_during_a_pin_has_a_hold_down() {
         bench.round();
         Shares few = Shares.inProportion(Map.of(A, 5L, B, 95L));
-        intervene(new Intervention.Pin("p1", bench.steered(), Optional.empty(), few, claim()));
+        intervene(new Intervention.Pin("p1", bench.steered(), Optional.empty(), few, bench.claim()));
         faultThatUsersCannotLeave();
 
         minutes(19);
@@ -141,7 +141,7 @@ class OverlappingEventsTest {
         minutes(1);
         bench.says(A, HEALTHY, 0);
         minutes(21);
-        intervene(new Intervention.Freeze("f1", Optional.empty(), Intervention.Freeze.Scope.EVERYTHING, claim()));
+        intervene(new Intervention.Freeze("f1", Optional.empty(), Intervention.Freeze.Scope.EVERYTHING, bench.claim()));
         faultThatUsersCannotLeave();
 
         minutes(39);
@@ -219,7 +219,7 @@ class OverlappingEventsTest {
         bench.says(C, DEGRADED, 0.12);
         minutes(15);
         Shares pinned = Shares.inProportion(Map.of(A, 5L, B, 90L, C, 5L));
-        intervene(new Intervention.Pin("p1", bench.steered(), Optional.empty(), pinned, claim()));
+        intervene(new Intervention.Pin("p1", bench.steered(), Optional.empty(), pinned, bench.claim()));
 
         bench.interventions = Interventions.NONE;
         minutes(1);
@@ -242,17 +242,12 @@ class OverlappingEventsTest {
     }
 
     private void drain(CdnId cdn) {
-        intervene(new Intervention.Drain("d1", cdn, new TreeSet<>(), new TreeSet<>(), claim()));
+        intervene(new Intervention.Drain("d1", cdn, new TreeSet<>(), new TreeSet<>(), bench.claim()));
     }
 
     private void intervene(Intervention one) {
         bench.interventions = new Interventions(List.of(one));
         minutes(1);
-    }
-
-    private Intervention.Claim claim() {
-        return new Intervention.Claim(
-                "operator", "maintenance", bench.now, bench.now.plusSeconds(3_600), new TreeSet<>());
     }
 
     private void minutes(int minutes) {

@@ -14,6 +14,7 @@ import dev.trimtab.core.health.ProbeCounts;
 import dev.trimtab.core.health.RecoveryProof;
 import dev.trimtab.core.health.Verdict;
 import dev.trimtab.core.health.Vote;
+import dev.trimtab.core.intervention.Intervention;
 import dev.trimtab.core.intervention.Interventions;
 import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.Network;
@@ -256,6 +257,18 @@ final class PlanBench {
 
     void says(CdnId cdn, Verdict.State state, double fails) {
         regions.forEach(region -> says(region, cdn, state, fails));
+    }
+
+    /** An operator drains a CDN in all regions for a day. Other interventions end. */
+    void drain(CdnId cdn) {
+        interventions = new Interventions(
+                List.of(new Intervention.Drain("d1", cdn, new TreeSet<>(), new TreeSet<>(), claim())));
+    }
+
+    /** For an intervention that begins now, lasts for a day, and overrides these safety rules. */
+    Intervention.Claim claim(String... overrides) {
+        return new Intervention.Claim(
+                "operator", "maintenance", now, now.plus(Duration.ofDays(1)), new TreeSet<>(List.of(overrides)));
     }
 
     /** The next decision. */

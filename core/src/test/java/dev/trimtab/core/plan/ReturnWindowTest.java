@@ -5,7 +5,6 @@ import static dev.trimtab.core.plan.PlanBench.B;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimtab.core.health.Verdict;
-import dev.trimtab.core.intervention.Intervention;
 import dev.trimtab.core.intervention.Interventions;
 import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.RegionId;
@@ -102,10 +101,7 @@ class ReturnWindowTest {
         PlanBench bench = new PlanBench();
         bench.name.failback(window("14:00", "14:12", DayOfWeek.values()));
         bench.round();
-        Intervention.Claim claim = new Intervention.Claim(
-                "ann", "an upgrade", bench.now, bench.now.plus(Duration.ofHours(1)), new TreeSet<>());
-        bench.interventions = Interventions.at(
-                bench.now, List.of(new Intervention.Drain("d1", A, new TreeSet<>(), new TreeSet<>(), claim)));
+        bench.drain(A);
         bench.after(Duration.ofMinutes(1));
         bench.interventions = Interventions.NONE;
 

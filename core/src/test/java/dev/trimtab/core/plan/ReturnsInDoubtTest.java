@@ -23,7 +23,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
 /** Missing information about one CDN or region neither speeds up nor blocks returns and failovers elsewhere. */
@@ -180,12 +179,11 @@ class ReturnsInDoubtTest {
         bench.interventions = Interventions.at(
                 bench.now,
                 List.of(new Intervention.Freeze(
-                        "unread", Optional.empty(), Intervention.Freeze.Scope.RETURNS, claim(bench))));
+                        "unread", Optional.empty(), Intervention.Freeze.Scope.RETURNS, bench.claim())));
     }
 
     private static void drained(PlanBench bench) {
-        bench.interventions = Interventions.at(
-                bench.now, List.of(new Intervention.Drain("d1", A, new TreeSet<>(), new TreeSet<>(), claim(bench))));
+        bench.drain(A);
         bench.after(Duration.ofSeconds(10));
         assertThat(bench.share(A)).isZero();
     }
@@ -212,11 +210,6 @@ class ReturnsInDoubtTest {
         bench.current = Optional.of(new Plan(bench.steered(), shares, new TreeMap<>()));
         bench.now = bench.now.plusSeconds(10);
         bench.changed = Optional.of(new Situation.LastChange(bench.now, Move.OPERATOR));
-    }
-
-    private static Intervention.Claim claim(PlanBench bench) {
-        return new Intervention.Claim(
-                "store", "cannot be read", bench.now, bench.now.plus(Duration.ofDays(1)), new TreeSet<>());
     }
 
     @Test

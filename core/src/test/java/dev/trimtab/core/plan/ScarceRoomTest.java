@@ -12,8 +12,6 @@ import static dev.trimtab.core.plan.PlanBench.ORIGIN;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimtab.builder.Specs;
-import dev.trimtab.core.intervention.Intervention;
-import dev.trimtab.core.intervention.Interventions;
 import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.name.Shares;
@@ -22,7 +20,6 @@ import dev.trimtab.core.spec.Automation;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -172,9 +169,7 @@ class ScarceRoomTest {
     @Test
     void a_drain_in_parts_pauses_for_errors_at_its_destination() {
         coldStandbys(one, B);
-        var claim = new Intervention.Claim("operator", "test", one.now, one.now.plusSeconds(7_200), new TreeSet<>());
-        one.interventions = Interventions.at(
-                one.now, List.of(new Intervention.Drain("d", A, new TreeSet<>(), new TreeSet<>(), claim)));
+        one.drain(A);
         one.after(MOMENT);
         int firstPart = one.share(B);
         one.keepsFailing(RegionId.DEFAULT, B, 0.25);

@@ -8,14 +8,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimtab.builder.Specs;
 import dev.trimtab.core.health.Verdict.State;
-import dev.trimtab.core.intervention.Intervention;
-import dev.trimtab.core.intervention.Interventions;
 import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.name.Shares;
 import java.time.Duration;
-import java.util.List;
-import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
 /** Several regions get one answer, so targets are compared by their errors for all of these users. */
@@ -64,10 +60,7 @@ class SharedAnswerTest {
         startWithoutOrigin();
         bench.downFor(A, 0.6);
         bench.downFor(B, 0.3);
-        Intervention.Claim claim =
-                new Intervention.Claim("operator", "outage", bench.now, bench.now.plus(LONG), new TreeSet<>());
-        bench.interventions =
-                new Interventions(List.of(new Intervention.Drain("d1", A, new TreeSet<>(), new TreeSet<>(), claim)));
+        bench.drain(A);
 
         bench.after(MOMENT);
 

@@ -19,7 +19,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -132,10 +131,9 @@ class SignalGateTest {
         bench.cdn(Specs.origin(ORIGIN).maxShareBp(1_500).signals(Measure.REQUESTS));
         bench.round();
         Shares pinned = new Shares(new TreeMap<>(Map.of(A, 6_300, B, 2_700, ORIGIN, 1_000)));
-        Intervention.Claim claim =
-                new Intervention.Claim("ops", "a drill", bench.now, bench.now.plus(LONG), new TreeSet<>());
         bench.interventions = Interventions.at(
-                bench.now, List.of(new Intervention.Pin("p1", bench.steered(), Optional.empty(), pinned, claim)));
+                bench.now,
+                List.of(new Intervention.Pin("p1", bench.steered(), Optional.empty(), pinned, bench.claim())));
         bench.after(Duration.ofMinutes(1));
         assertThat(bench.share(ORIGIN)).isEqualTo(1_000);
 
