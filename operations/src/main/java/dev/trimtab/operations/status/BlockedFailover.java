@@ -42,7 +42,8 @@ import java.util.stream.Stream;
  * @param keptBp the smallest share that DNS gives one of the failing CDNs; cached answers do not count
  * @param growth how many users it will be once all resolvers have the present answer; empty when no more than now
  * @param partBp part of their requests that fail
- * @param errorsBp the affected users, in basis points of the users of a name, summed over the names
+ * @param usersBp the affected users, in basis points of the users of a name, summed over the names
+ * @param errorsBp the same, weighted by the part of their requests that fail
  * @param since when the first of the targets failed
  * @param cause why the target fails, in words
  * @param plan the shares that would be written without the blocker; empty when there is no such plan
@@ -58,6 +59,7 @@ public record BlockedFailover(
         int keptBp,
         String growth,
         int partBp,
+        int usersBp,
         int errorsBp,
         @JsonProperty("since") Instant since,
         String cause,
@@ -184,11 +186,11 @@ public record BlockedFailover(
                 Instant settledBy = round.asOf(name.spec().name()).minus(SETTLES);
                 Predicate<FailingShare> settled = users -> !users.seenSince().isAfter(settledBy);
                 List<Held> there = held(round, impact, settled);
-                // The message says that no other target works. So the users of one that has just failed count at once.
-                boolean nothingWorks =
-                        there.stream().anyMatch(one -> one.blocker().nothingWorks());
                 held.addAll(there);
-                held.addAll(held(round, impact, users -> nothingWorks && !settled.test(users)));
+                // The message says that no other target works. So the users of one that has just failed count at once.
+                if (there.stream().anyMatch(one -> one.blocker().nothingWorks())) {
+                    held.addAll(held(round, impact, settled.negate()));
+                }
             }
         }
         return held;
@@ -237,10 +239,12 @@ public record BlockedFailover(
         TreeSet<String> plans = new TreeSet<>();
         TreeMap<String, Integer> shares = new TreeMap<>();
         boolean everywhere = true;
+        int users = 0;
         int errors = 0;
         long affected = 0;
         long failed = 0;
         for (Held one : held) {
+            users += one.users().usersBp(round.spec());
             errors += one.users().errorsBp(round.spec());
             affected += one.shareBp();
             failed += (long) one.shareBp() * one.users().failedBp();
@@ -268,6 +272,7 @@ public record BlockedFailover(
                 held.stream().mapToInt(Held::keptBp).min().orElseThrow(),
                 growth(held, Collections.max(shares.values()), round.at()),
                 affected == 0 ? Shares.WHOLE : (int) (failed / affected),
+                users,
                 errors,
                 first.users().since(),
                 causes,
@@ -345,12 +350,7 @@ public record BlockedFailover(
     /** Whether it has spread to other names or regions, and affects at least twice as many users as earlier. */
     public boolean doubles(BlockedFailover earlier) {
         boolean samePlaces = names.equals(earlier.names) && regions.equals(earlier.regions);
-        return !samePlaces && usersBp() >= Math.max(2 * earlier.usersBp(), earlier.usersBp() + GROWS_BP);
-    }
-
-    /** Like {@link #errorsBp}, however many of their requests fail. */
-    private long usersBp() {
-        return (long) errorsBp * Shares.WHOLE / Math.max(1, partBp);
+        return !samePlaces && usersBp >= Math.max(2 * earlier.usersBp, earlier.usersBp + GROWS_BP);
     }
 
     /** Whether one of its names had a plan approved after this time, and now waits for the next approval. */

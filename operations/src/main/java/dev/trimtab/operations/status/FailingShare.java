@@ -62,6 +62,11 @@ public record FailingShare(
         return answered.users(cdn);
     }
 
+    /** The same in basis points of the name's users. */
+    int usersBp(Spec spec) {
+        return (int) Math.round(usersBp() * spec.usersShare(name.regions(), region));
+    }
+
     /** Users of the region who get errors, in basis points. */
     int errorsBp() {
         return (int) ((long) usersBp() * failedBp() / Shares.WHOLE);
