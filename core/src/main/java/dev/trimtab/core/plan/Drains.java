@@ -97,7 +97,8 @@ record Drains(Situation situation, RegionId region, Planner.Refused refused) imp
 
     /**
      * Whether a drain waits for the verdict on a target. One that has been UNKNOWN only since the drain began may be new, or its
-     * fault may be the reason why the users are still here. One whose last verdict was a failure needs an override.
+     * fault may be the reason why the users are still here. One whose last verdict was a failure needs an override,
+     * unless the users have {@link #littleToLose}.
      */
     private static boolean awaitsVerdict(Intervention.Drain drain, Target from, Target to) {
         return (to.is(Verdict.State.UNKNOWN)

@@ -98,8 +98,8 @@ record Overflow(Situation situation, RegionId region, Planner.Refused refused) {
     /** Whether an edge has errors, but so few that it may take users of a full one. */
     private boolean takesOverflowDespiteErrors(Target full, Target to, Recovered recovered) {
         // With errors, it never completes a hold-down or a return.
-        boolean outageOver = !(to.state() instanceof TargetState.Out)
-                || situation.reached(to.verdict().sameUseSince().plus(ReturnConditions.WORSE_AFTER));
+        boolean outageOver =
+                !(to.state() instanceof TargetState.Out) || to.returns().outageLongOver();
         if (!to.edge() || to.drained() || !outageOver || !to.failsPartly()) {
             return false;
         }

@@ -199,8 +199,7 @@ record Rebalancing(Situation situation, CapacityLimits limits, Goals goals, BiCo
             return Optional.of(out.since().plus(Situation.MORE_AFTER));
         }
         boolean recovers = there.usable() && out.cleanSince().isEmpty() && !situation.anyStandsIn(here.region());
-        return Optional.of(there.verdict().sameUseSince().plus(ReturnConditions.WORSE_AFTER))
-                .filter(any -> recovers);
+        return Optional.of(there.returns().outageLongOverAt()).filter(any -> recovers);
     }
 
     /** Notes what keeps targets from getting more users although they are below their goals. */

@@ -393,17 +393,17 @@ final class ReturnConditions {
                 || (workedLongEnoughFor(from) && TargetComparison.likelyGain(from.verdict(), verdict))
                 || (target.slowEdge()
                         && from.verdict().slowOnly()
-                        && longUsable(from)
+                        && usableForHoldDown(from)
                         && !justReduced(from)
                         && TargetComparison.gains(from.verdict(), verdict));
     }
 
     /** Whether it has completed its hold-down, or worked lately. One with a few errors does neither, so being usable for as long suffices. */
     boolean workedLongEnoughFor(Target from) {
-        return pastHoldDown() || longUsable(from) || workedLately();
+        return pastHoldDown() || usableForHoldDown(from) || workedLately();
     }
 
-    private boolean longUsable(Target from) {
+    private boolean usableForHoldDown(Target from) {
         Verdict verdict = target.verdict();
         boolean workedBeforeGap = target.remembered()
                 .slowness()
@@ -476,12 +476,27 @@ final class ReturnConditions {
     boolean workedLately() {
         Optional<Instant> clean = longCleanAt();
         boolean longClean = clean.filter(situation::reached).isPresent();
-        boolean longUsable = situation.reached(target.verdict().sameUseSince().plus(WORSE_AFTER));
-        return longClean || (longUsable && ((clean.isEmpty() && target.slowWithoutErrors()) || fewErrorsAfterOutage()));
+        return longClean
+                || (outageLongOver() && ((clean.isEmpty() && target.slowWithoutErrors()) || fewErrorsAfterOutage()));
     }
 
-    /** The reason for users who wait for {@link #workedLately}. */
+    /** Whether it has been usable for five minutes. It may be slow or have errors. */
+    boolean outageLongOver() {
+        return target.usable() && situation.reached(outageLongOverAt());
+    }
+
+    /** From when that is so, if it is usable now and stays so. */
+    Instant outageLongOverAt() {
+        return target.verdict().sameUseSince().plus(WORSE_AFTER);
+    }
+
+    /** The reason for users who wait for {@link #workedLately}, or for the hold-down if that is shorter. */
     String untilWorkedLately() {
+        if (target.healthy()
+                && target.state() instanceof TargetState.Away left
+                && left.holdDown().compareTo(WORSE_AFTER) < 0) {
+            return target + " takes no users" + untilHoldDownEnds(left);
+        }
         return target + " takes users only once it has worked for " + WORSE_AFTER.toMinutes() + " min"
                 + longCleanAt()
                         .flatMap(situation::pending)

@@ -143,8 +143,7 @@ public final class TargetMemory {
     }
 
     private boolean failedLately(Target target) {
-        return target.remembered().afterFault()
-                && !situation.reached(target.verdict().sameUseSince().plus(ReturnConditions.WORSE_AFTER));
+        return target.remembered().afterFault() && !target.returns().outageLongOver();
     }
 
     /** Whether it has fewer users than it gets later. A fault then needs a hold-down, even if no users leave. */

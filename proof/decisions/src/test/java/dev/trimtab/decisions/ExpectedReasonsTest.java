@@ -357,6 +357,7 @@ class ExpectedReasonsTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             failback=auto                               | 3m demand 100%               | b takes users only once it has worked for 5 min, so it waits until 2026-11-24T10:08:50Z
+            holdDown=120                                | 3m demand 100%               | b takes no users until 2026-11-24T10:05:50Z (hold-down)
             failback=auto                               | 3m freeze f returns until 1h | b waits for the end of freeze f, until 2026-11-24T11:00:00Z
             failback=window windowFrom=400 windowTo=700 | 3m demand 100%               | b waits for the failback window, which opens at 2026-11-24T16:40:00Z
             """)
