@@ -287,8 +287,9 @@ record DepartureSteps(
             Target from = users.source();
             int lost = from.heldBp() - from.shareIn(plan);
             if (lost >= Math.min(MOVE_MIN_BP, from.heldBp())) {
-                String reason =
-                        from.ending() ? from.endOfContract() : from.verdict().reason();
+                String reason = from.ending()
+                        ? from.endOfContract()
+                        : from.healthInNumbers() + "; " + from.verdict().reason();
                 notes.accept(from.region(), from + " gives up " + Shares.percent(lost) + ": " + reason);
             }
         }

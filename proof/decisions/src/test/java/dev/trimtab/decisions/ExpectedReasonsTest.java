@@ -414,6 +414,20 @@ class ExpectedReasonsTest {
                 .contains("keeps 25 %: these users leave only if it fails 20 points more");
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            fail a 15%  | [1-9]\\d of \\d+ recent probes failed;
+            slow a 500% | 0 of \\d+ recent probes failed, \\d\\.\\d times its usual latency;
+            """)
+    void a_partial_move_gives_its_errors_or_latency(String fault, String numbers) {
+        assertThat(reasons("""
+                edge a weight=50
+                edge b weight=50
+                5m %s *
+                end 10m
+                """.formatted(fault)).toString()).containsPattern("a gives up 10 %: " + numbers);
+    }
+
     @Test
     void a_partial_fault_says_until_when_it_waits_for_a_recovered_cdn() {
         assertThat(reasons("""
