@@ -4,6 +4,7 @@ import dev.trimtab.core.event.Event;
 import dev.trimtab.core.gate.OriginGate;
 import dev.trimtab.core.health.Verdict;
 import dev.trimtab.core.name.CdnId;
+import dev.trimtab.core.name.ClockSkewGuard;
 import dev.trimtab.core.name.SteeredName;
 import dev.trimtab.core.port.Leadership;
 import dev.trimtab.core.port.LoopPorts;
@@ -15,6 +16,7 @@ import dev.trimtab.core.status.RoundView;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -29,8 +31,8 @@ import java.util.stream.Stream;
  * Opens the gates of origins that plans need, and closes them when no plan does. Only the leader sends requests. They
  * run in their own lanes and delay nothing. Used only by the thread of the control loop, except for the answers.
  *
- * <p>No gate is closed before the records of all names with its origin were read. After a minute, a new leader closes
- * all gates that no plan needs.
+ * <p>No gate is closed before the records of all names with its origin were read, or while resolvers may have cached its answer. Apart from that, a new leader closes
+ * all gates that no plan needs after a minute.
  */
 final class OriginGateControl {
     private final LoopPorts ports;
@@ -41,6 +43,8 @@ final class OriginGateControl {
     private SortedMap<CdnId, OriginGate> gates = new TreeMap<>();
     /** Origins behind gates that plans need, by name. */
     private final SortedMap<SteeredName, SortedSet<CdnId>> needed = new TreeMap<>();
+    /** When DNS may last have answered with each origin. Before this term, it may always have. */
+    private final Map<CdnId, Instant> lastAnswered = new HashMap<>();
 
     OriginGateControl(LoopPorts ports, NameStates states) {
         this.ports = ports;
@@ -49,6 +53,9 @@ final class OriginGateControl {
 
     /** The gates for the plans of this round. A controller that is not the leader does not know their present state. */
     SortedMap<CdnId, OriginGate> begin(Spec spec, Optional<Leadership.Lease> lease, boolean newTerm, Instant now) {
+        if (newTerm) {
+            lastAnswered.clear();
+        }
         TreeMap<CdnId, OriginGate> standing = new TreeMap<>();
         for (CdnSpec cdn : spec.cdns().values()) {
             if (cdn.gated()) {
@@ -110,10 +117,14 @@ final class OriginGateControl {
         TreeMap<CdnId, OriginGate> next = new TreeMap<>(gates);
         gates.forEach((cdn, gate) -> {
             CdnSpec spec = round.spec().cdn(cdn);
+            boolean carries = carries(round, cdn);
+            if (carries || !lastAnswered.containsKey(cdn)) {
+                lastAnswered.put(cdn, now);
+            }
             OriginGate.Step step = gate.next(
                     new OriginGate.Observation(
                             needed.values().stream().anyMatch(origins -> origins.contains(cdn)),
-                            carries(round, cdn),
+                            carries,
                             () -> unused(round, cdn),
                             opened -> proven(round, cdn, opened),
                             proofMax(round, cdn),
@@ -152,11 +163,23 @@ final class OriginGateControl {
         return round.names().values().stream().anyMatch(seen -> seen.uses(cdn));
     }
 
+    /** Whether no records have sent users to the origin for the longest TTL of its names. */
+    private boolean unused(RoundView round, CdnId cdn) {
+        if (!inNoRecords(round, cdn)) {
+            lastAnswered.put(cdn, round.at());
+            return false;
+        }
+        Instant last = lastAnswered.getOrDefault(cdn, round.at());
+        return round.spec().names().values().stream()
+                .filter(name -> name.target(cdn).isPresent())
+                .allMatch(name -> ClockSkewGuard.passed(last, name.ttl(), round.at()));
+    }
+
     /**
      * Whether it is certain that no records send users to the origin. It is not while the records of a name with this
      * target are unknown, or while a provider holds an older plan that uses it.
      */
-    private boolean unused(RoundView round, CdnId cdn) {
+    private boolean inNoRecords(RoundView round, CdnId cdn) {
         boolean known = round.spec().names().values().stream()
                 .filter(name -> name.target(cdn).isPresent())
                 .allMatch(name -> round.names().containsKey(name.name())

@@ -35,6 +35,8 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * The gate of an origin: requested, proven by probes, used and closed. If it does not open, the origin gets no users.
@@ -365,6 +367,30 @@ class GateTest {
         world.restart();
         world.run(OriginGate.PROOF_MAX.plusMinutes(2));
         assertThat(since(before, world)).containsOnly(OriginGate.Request.OPEN);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    @Tag("slow")
+    void a_gate_stays_open_while_resolvers_may_have_cached_the_origin(boolean newLeader) {
+        World world = gated().withNames(name -> name.ttl(Duration.ofMinutes(15)));
+        bothEdges(world);
+        world.run(Duration.ofMinutes(6));
+        assertThat(world.published().of(ORIGIN)).isPositive();
+        world.repair(A);
+        world.repair(B);
+        while (world.published().of(ORIGIN) > 0) {
+            assertThat(world.now).isBefore(NOW.plusSeconds(3_600));
+            world.run(Duration.ofSeconds(1));
+        }
+        if (newLeader) {
+            world.restart();
+        }
+
+        world.run(Duration.ofMinutes(14));
+        assertThat(world.gate.isOpen()).isTrue();
+        world.run(Duration.ofMinutes(12));
+        assertThat(world.gate.isOpen()).isFalse();
     }
 
     @Test
