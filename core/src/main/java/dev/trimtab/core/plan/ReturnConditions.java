@@ -204,7 +204,7 @@ final class ReturnConditions {
     /** Without an outage, the wait counts from the network's first failures, or from the start of the return if that is earlier. */
     private Instant networkWaitEnds() {
         if (target.remembered().afterFault()) {
-            return target.verdict().sameUseSince().plus(failback.holdDownMax());
+            return recoveredAt().plus(failback.holdDownMax());
         }
         Instant due = target.state() instanceof TargetState.Returning returning
                 ? returning.since()
@@ -216,6 +216,17 @@ final class ReturnConditions {
                 .filter(due::isAfter)
                 .orElse(due)
                 .plus(failback.holdDownMax());
+    }
+
+    /** When its outage ended. The verdict begins anew after a restart or a gap in the reports, so what is remembered counts if it is earlier. */
+    private Instant recoveredAt() {
+        Instant usableSince = target.verdict().sameUseSince();
+        Optional<Instant> remembered = switch (target.state()) {
+            case TargetState.Returning returning -> Optional.of(returning.since());
+            case TargetState.Away left -> left.cleanSince();
+            default -> Optional.empty();
+        };
+        return remembered.filter(usableSince::isAfter).orElse(usableSince);
     }
 
     /**

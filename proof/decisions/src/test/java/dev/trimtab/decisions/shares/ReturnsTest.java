@@ -472,4 +472,19 @@ class ReturnsTest {
                 end 1h
                 """)).isEqualTo(Map.of("a", 4_000, "b", 3_000, "o", 3_000));
     }
+
+    @Test
+    void a_restart_does_not_extend_the_wait_for_a_cdn_that_is_down_in_one_network() {
+        String events = """
+                edge a weight=50
+                edge b weight=50
+                2m fail a 100% *
+                6m fail a 0% *
+                8m fail a 100% * only=network
+                35m restart
+                """;
+
+        assertThat(lastShares(events + "end 45m")).containsOnlyKeys("b");
+        assertThat(lastShares(events + "end 48m")).containsOnlyKeys("a", "b");
+    }
 }
