@@ -250,12 +250,17 @@ public final class ControlLoop {
         if (state.current().isPresent()) {
             return;
         }
-        Optional<Synchronizer.FirstRead> read = synchronizer.firstRead(name, input.providersOf(name));
+        List<DnsProvider> providers = input.providersOf(name);
+        Optional<Synchronizer.FirstRead> read = synchronizer.firstRead(name, providers);
         boolean known = read.filter(found -> found.publication().isEmpty()).isPresent();
         if (!known || !state.recordsRead()) {
             states.put(
                     name.name(),
-                    read.map(found -> state.recovered(name, found.publication(), input.now()))
+                    read.map(found -> state.recovered(
+                                    name,
+                                    Capabilities.commonDivision(capabilities(providers)),
+                                    found.publication(),
+                                    input.now()))
                             .orElseGet(state::unread),
                     input.lease().isPresent());
         }
@@ -305,8 +310,7 @@ public final class ControlLoop {
     private StepInput stepInput(NameSpec name, boolean evaluateAll, RoundInput input) {
         NameState state = states.get(name.name());
         List<DnsProvider> providers = input.providersOf(name);
-        List<Capabilities> capabilities =
-                providers.stream().map(DnsProvider::capabilities).toList();
+        List<Capabilities> capabilities = capabilities(providers);
         boolean absent = absent(name, providers);
         List<RegionId> regions = state.current()
                 .filter(plan -> absent)
@@ -339,6 +343,10 @@ public final class ControlLoop {
                 approvals.of(name.name()),
                 input.fence().filter(fence -> !absent),
                 input.now());
+    }
+
+    private static List<Capabilities> capabilities(List<DnsProvider> providers) {
+        return providers.stream().map(DnsProvider::capabilities).toList();
     }
 
     /** Whether a target has a share in the plan, or still has one at a provider. */

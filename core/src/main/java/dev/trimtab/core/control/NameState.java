@@ -4,6 +4,7 @@ import dev.trimtab.core.health.NameHealth;
 import dev.trimtab.core.name.ClockSkewGuard;
 import dev.trimtab.core.name.ImmutableMaps;
 import dev.trimtab.core.plan.Plan;
+import dev.trimtab.core.plan.ShareDivision;
 import dev.trimtab.core.plan.TargetMemory;
 import dev.trimtab.core.plan.TargetStates;
 import dev.trimtab.core.port.PlanStore;
@@ -85,13 +86,13 @@ public record NameState(
     }
 
     /** Continues from the records at the providers, which may hold a plan of ours. */
-    NameState recovered(NameSpec name, Optional<Publication> found, Instant now) {
-        return found.map(held -> continuing(name, held, now)).orElseGet(() -> with(memory, true, inherited));
+    NameState recovered(NameSpec name, ShareDivision division, Optional<Publication> found, Instant now) {
+        return found.map(held -> continuing(name, division, held, now)).orElseGet(() -> with(memory, true, inherited));
     }
 
     /** Continues from a plan that a provider holds. */
-    NameState continuing(NameSpec name, Publication held, Instant now) {
-        TargetStates states = TargetMemory.outWhereUnserved(memory.targetStates(), name, held.plan(), now);
+    NameState continuing(NameSpec name, ShareDivision division, Publication held, Instant now) {
+        TargetStates states = TargetMemory.outWhereUnserved(memory.targetStates(), name, division, held.plan(), now);
         return with(memory.with(held, states), true, held.generation());
     }
 

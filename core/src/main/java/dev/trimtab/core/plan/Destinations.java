@@ -31,7 +31,7 @@ record Destinations(Situation situation, RegionId region, Planner.Refused refuse
         RECOVERED,
         /** An edge that is DEGRADED or UNKNOWN without proven errors of its own, such as a slow one. */
         WITHOUT_ERRORS,
-        /** A healthy edge whose contract ends tomorrow. */
+        /** A healthy edge whose contract ends today or tomorrow. */
         ENDING,
         /** See {@link SharedAnswer#needsRoomAtOrigin}. */
         DOWN_IN_SOME_REGIONS,
@@ -220,7 +220,7 @@ record Destinations(Situation situation, RegionId region, Planner.Refused refuse
             return Rank.DOUBTFUL;
         }
         if (to.edge() && to.ending()) {
-            return to.faultless() && !to.lastDayBegun() ? Rank.ENDING : Rank.DOUBTFUL;
+            return to.faultless() && !to.contractOver() ? Rank.ENDING : Rank.DOUBTFUL;
         }
         if (in && to.weight() > 0 && !to.sorryPage() && !to.ending()) {
             return Rank.IN_USE;

@@ -172,12 +172,11 @@ record PartialMoves(Situation situation, RegionId region, Planner.Refused refuse
     }
 
     private Optional<Departure> toLaterContract(Target from) {
-        Guard guard = this::notReady;
         return reduce(
                 from,
                 endingBp(from),
                 to -> to.outlasts(from),
-                guard.unless(any -> from.lastDayBegun()),
+                to -> from.lastDayBegun() ? holdsOnLastDay(from, to) : notReady(to),
                 holds -> Optional.of(from.endOfContract() + ", but "
                         + holds.orElse("no CDN that ends later is healthy and ready for users")));
     }
@@ -221,7 +220,7 @@ record PartialMoves(Situation situation, RegionId region, Planner.Refused refuse
                 ? reduce(
                         from,
                         0,
-                        takes.and(to -> to.weight() == 0 && to.in() && to.healthy() && !to.ending()),
+                        takes.and(to -> to.standby() && to.in() && to.healthy() && !to.ending()),
                         to -> Optional.empty(),
                         UnaryOperator.identity())
                 : Optional.empty();
@@ -244,6 +243,13 @@ record PartialMoves(Situation situation, RegionId region, Planner.Refused refuse
                 .or(() -> situation
                         .pending(returns.probedEnoughAt())
                         .map(end -> to + " needs more probes" + PlanReasons.until(end)));
+    }
+
+    /** The guard from the last day on. If the CDN then stops serving, a failover costs seconds. That is less than hours of many errors. */
+    private static Optional<String> holdsOnLastDay(Target from, Target to) {
+        return SignalGate.errors(to)
+                .filter(any -> SignalGate.failsFarMore(to, from))
+                .or(() -> to.returns().waitForFreeze().filter(any -> !to.in()).map(what -> to + " waits " + what));
     }
 
     /** Why the end of a contract waits: a failover or a drain needs the room, or the steps of a return take these users along. */
@@ -286,7 +292,7 @@ record PartialMoves(Situation situation, RegionId region, Planner.Refused refuse
         boolean large = anyAlternative(from, TargetComparison::large);
         int held = from.heldBp();
         if (!inSteps(from, large)) {
-            return large || failsWithoutReturn(from) ? 0 : held;
+            return large || failsWithoutReturn(from) ? Math.min(held, lastEdgeKeepsBp(from)) : held;
         }
         int configured = from.configuredBp();
         int step = from.others().anyMatch(to -> undoesFailover(from, to) && alternative(from, to))
@@ -294,6 +300,11 @@ record PartialMoves(Situation situation, RegionId region, Planner.Refused refuse
                 : Math.max(situation.failback().stepMaxBp(), STEP_TIMES * movedBp(from));
         int least = large ? Math.min(situation.failback().firstStepBp(), configured / 2) : configured / 2;
         return Math.max(Math.min(least, held), held - step);
+    }
+
+    /** See {@link Users#keepingAnEdge}. */
+    private int lastEdgeKeepsBp(Target from) {
+        return from.onlyEdgeLeft() && !situation.oneAnswer() ? CapacityLimits.TRICKLE_BP : 0;
     }
 
     /**
@@ -392,11 +403,11 @@ record PartialMoves(Situation situation, RegionId region, Planner.Refused refuse
         if (reducedBp(from) < from.heldBp()) {
             return Optional.of("the better targets may take no users");
         }
-        if (from.weight() == 0) {
+        if (from.weight() == 0 && !from.onlyEdgeLeft()) {
             return Optional.of("its users leave with a return");
         }
         return Optional.of(
-                anyAlternative(from, TargetComparison::large)
+                from.weight() == 0 || anyAlternative(from, TargetComparison::large)
                         ? "its last users leave only if it is unhealthy"
                         : "these users leave only if it fails 20 points more than another target");
     }
@@ -426,7 +437,7 @@ record PartialMoves(Situation situation, RegionId region, Planner.Refused refuse
 
     /**
      * An origin takes only users with errors. For those of an edge it needs a weight, unless only its closed gate made a failover choose
-     * that edge: users had left it, and all other edges are down.
+     * that edge: users had left it, and no other edge is left.
      */
     private static boolean originMayRelieve(Target from, Target to) {
         boolean gateOpenedLate = to.spec().gated() && to.rested() && !from.rested() && from.onlyEdgeLeft();

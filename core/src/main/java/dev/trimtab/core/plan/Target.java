@@ -32,9 +32,7 @@ import java.util.stream.Stream;
 
 /** One CDN of a name in one region, with what a situation knows of it. */
 record Target(Situation situation, RegionId region, CdnId cdn) {
-    /** Where a provider holds one answer, the maximum gets it: the highest weight, then the first name. */
-    static final Comparator<Target> PREFERRED =
-            Comparator.comparingInt(Target::weight).thenComparing(Target::cdn, Comparator.reverseOrder());
+    static final Comparator<Target> PREFERRED = ShareDivision.preferred(Target::weight, Target::cdn);
 
     /** Probability of treating a healthy target as not healthy. */
     static final double CLEAN_ALPHA = 0.05;
@@ -221,11 +219,11 @@ record Target(Situation situation, RegionId region, CdnId cdn) {
         return edge() && healthy() && !drained() && barred().isEmpty() && !ending();
     }
 
-    /** Whether it is an edge, and all other edges are down, one with a weight among them. A failover may have had no better place for their users. */
+    /** Whether it is an edge, and all other edges are down or drained, and one with a weight is down. A failover may have had no better place for their users. */
     boolean onlyEdgeLeft() {
         return edge()
-                && others().anyMatch(other -> other.edge() && other.weight() > 0)
-                && others().filter(Target::edge).allMatch(Target::unhealthy);
+                && others().anyMatch(other -> other.unhealthyEdge() && other.weight() > 0)
+                && others().filter(Target::edge).allMatch(Target::leaving);
     }
 
     boolean unhealthyEdge() {
@@ -542,6 +540,13 @@ record Target(Situation situation, RegionId region, CdnId cdn) {
 
     boolean lastDayBegun() {
         return ending() && situation.reached(Situation.leavesAt(spec()).plus(Situation.ENDING_EARLY));
+    }
+
+    /** Whether the last day of its contract has ended. */
+    boolean contractOver() {
+        return lastDayBegun()
+                && situation.reached(
+                        Situation.leavesAt(spec()).plus(Situation.ENDING_EARLY).plus(Duration.ofDays(1)));
     }
 
     /** Whether its contract ends later than that of another CDN, or never. */

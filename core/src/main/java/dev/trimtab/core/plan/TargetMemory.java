@@ -10,6 +10,7 @@ import dev.trimtab.core.spec.NameSpec;
 import dev.trimtab.core.spec.TargetSpec;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -339,9 +340,10 @@ public final class TargetMemory {
     /**
      * States of the CDNs for a plan that was read from the records. A target with weight but without share was out: it
      * returns after a hold-down and in steps. One with clearly less than its weight was returning: it continues from
-     * there. Known states other than {@code In} are kept.
+     * there. Known states other than {@code In} are kept. With one answer, only targets that are preferred to the served one were out.
      */
-    public static TargetStates outWhereUnserved(TargetStates known, NameSpec name, Plan held, Instant now) {
+    public static TargetStates outWhereUnserved(
+            TargetStates known, NameSpec name, ShareDivision division, Plan held, Instant now) {
         TreeMap<TargetStates.Key, StateWithRelapses> targetStates = new TreeMap<>(known.byRegionAndCdn());
         for (RegionId region : held.shares().keySet()) {
             for (TargetSpec target : name.targets()) {
@@ -349,7 +351,8 @@ public final class TargetMemory {
                 int share = held.in(region).of(target.cdn());
                 int configured = name.configuredBp(region, target);
                 boolean less = share < configured - Shares.PROVIDER_ROUNDING_BP || (share == 0 && configured > 0);
-                if (less && remembered.state() instanceof TargetState.In) {
+                boolean notDue = division.oneAnswer() && share == 0 && preferredOneServes(name, region, target, held);
+                if (less && !notDue && remembered.state() instanceof TargetState.In) {
                     StateWithRelapses next = share == 0
                             ? remembered
                                     .with(new TargetState.Out(
@@ -361,6 +364,12 @@ public final class TargetMemory {
             }
         }
         return new TargetStates(targetStates);
+    }
+
+    private static boolean preferredOneServes(NameSpec name, RegionId region, TargetSpec target, Plan held) {
+        Comparator<TargetSpec> preferred = ShareDivision.preferred(one -> one.weight(region), TargetSpec::cdn);
+        return name.targets().stream()
+                .anyMatch(other -> held.in(region).of(other.cdn()) > 0 && preferred.compare(other, target) > 0);
     }
 
     /** A cache does not warm up until its new share is written. Otherwise the parts of a failover would pile up, and arrive as one. */

@@ -13,10 +13,8 @@ import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.observe.LoadSignals;
 import dev.trimtab.core.observe.Reading;
 import dev.trimtab.core.plan.TargetState;
-import dev.trimtab.core.records.Capabilities;
 import dev.trimtab.core.spec.FailureClass;
 import dev.trimtab.core.spec.Measure;
-import dev.trimtab.fake.FakeDnsProvider;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -59,7 +57,7 @@ class PartialFaultsTest {
 
     @Test
     void at_a_provider_with_one_answer_users_leave_an_edge_that_fails_a_quarter_of_the_requests() {
-        World world = withOneAnswer();
+        World world = World.withOneAnswer();
         world.run(Duration.ofSeconds(10));
         assertThat(world.published().of(A)).isEqualTo(10_000);
 
@@ -96,7 +94,7 @@ class PartialFaultsTest {
 
     @Test
     void the_hold_down_doubles_when_all_users_leave_a_partial_fault_again_after_their_return() {
-        World world = withOneAnswer()
+        World world = World.withOneAnswer()
                 .withNames(name -> name.failback(Duration.ofSeconds(10), Duration.ofMinutes(30), Duration.ofSeconds(5)))
                 .run(Duration.ofSeconds(10));
         world.failsEvery.put(A, 2);
@@ -113,7 +111,8 @@ class PartialFaultsTest {
 
     @Test
     void with_one_answer_users_stay_on_a_partial_fault_when_the_other_edge_is_too_small() {
-        World world = withOneAnswer().with(Specs.edge(B).maxShareBp(6_000)).run(Duration.ofSeconds(10));
+        World world =
+                World.withOneAnswer().with(Specs.edge(B).maxShareBp(6_000)).run(Duration.ofSeconds(10));
 
         world.failsEvery.put(A, 3);
         world.run(Duration.ofMinutes(4));
@@ -152,7 +151,8 @@ class PartialFaultsTest {
 
     @Test
     void with_one_answer_users_leave_a_dead_edge_for_a_slow_one_that_is_too_small_when_the_origin_is_too() {
-        World world = withOneAnswer().with(Specs.edge(B).maxShareBp(6_000)).run(Duration.ofSeconds(30));
+        World world =
+                World.withOneAnswer().with(Specs.edge(B).maxShareBp(6_000)).run(Duration.ofSeconds(30));
         world.fail(B, FailureClass.STATUS);
         world.run(Duration.ofSeconds(10));
         world.repair(B);
@@ -204,17 +204,5 @@ class PartialFaultsTest {
         return ((TargetState.Eased)
                         world.view().targetStates().of(RegionId.DEFAULT, cdn).state())
                 .holdDown();
-    }
-
-    private static World withOneAnswer() {
-        Capabilities exact = FakeDnsProvider.EXACT;
-        return new World(new Capabilities(
-                Capabilities.Weights.ONE_OF,
-                exact.weightSteps(),
-                exact.compareAndSet(),
-                true,
-                false,
-                exact.types(),
-                Duration.ZERO));
     }
 }

@@ -207,6 +207,25 @@ class ReconfiguredTest {
         assertThat(world.published().of(A)).isBetween(1_100, 2_100);
     }
 
+    @Test
+    void without_stored_state_only_cdns_that_are_preferred_to_the_single_answer_count_as_failed() {
+        World one = World.withOneAnswer().run(Duration.ofSeconds(30));
+        one.silent.addAll(List.of("ams", "fra", "iad"));
+        one.run(Duration.ofMinutes(1));
+        one.restartWithoutDisk();
+        one.run(Duration.ofSeconds(5));
+        assertThat(one.published().of(A)).isEqualTo(Shares.WHOLE);
+        assertThat(one.view().targetStates().allIn()).isTrue();
+
+        one.silent.clear();
+        one.fail(A, FailureClass.STATUS);
+        one.run(Duration.ofSeconds(15));
+        one.repair(A);
+        one.restartWithoutDisk();
+        one.run(Duration.ofSeconds(8));
+        assertThat(one.published().of(B)).as("during the hold-down of a").isEqualTo(Shares.WHOLE);
+    }
+
     private List<String> served() {
         return world.provider.applied().getLast().answers().stream()
                 .map(answer -> ((Answer.Cname) answer.answer()).host().value())

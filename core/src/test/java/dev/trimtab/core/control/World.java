@@ -184,6 +184,19 @@ public final class World {
         }
     }
 
+    /** With a provider that holds one answer at a time. */
+    static World withOneAnswer() {
+        Capabilities exact = FakeDnsProvider.EXACT;
+        return new World(new Capabilities(
+                Capabilities.Weights.ONE_OF,
+                exact.weightSteps(),
+                exact.compareAndSet(),
+                true,
+                false,
+                exact.types(),
+                Duration.ZERO));
+    }
+
     public static Spec spec(Automation automation) {
         return spec(automation, LIMITS);
     }

@@ -27,6 +27,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Decisions of the planner. Each has a scenario that depends on it alone; {@code make mutants} removes them one by one.
@@ -261,6 +263,38 @@ class PlanningSwitchesTest {
         assertThat(bench.share(A)).isZero();
         assertThat(bench.moves).hasSize(before);
         assertThat(bench.because).contains("its users do not return: its contract ends on 2026-11-27 (endsOn)");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2026-11-25, 0", "2026-11-24, 1350"})
+    void a_cdn_comes_before_the_origin_until_its_last_day_is_over(LocalDate endsOn, int originBp) {
+        PlanBench one = new PlanBench();
+        one.round();
+        one.cdn(Specs.edge(A).endsOn(endsOn));
+        one.after(Duration.ofHours(1));
+        assertThat(one.share(A)).isZero();
+
+        one.says(B, State.UNHEALTHY, 1);
+        one.after(Duration.ofSeconds(10));
+
+        assertThat(one.share(ORIGIN)).isEqualTo(originBp);
+        assertThat(one.share(B)).isZero();
+    }
+
+    @Test
+    void a_freeze_of_returns_holds_users_of_an_ending_cdn_also_on_its_last_day() {
+        PlanBench one = new PlanBench();
+        one.round();
+        one.says(B, State.UNHEALTHY, 1);
+        one.after(Duration.ofMinutes(1));
+        one.says(B, State.HEALTHY, 0);
+        one.cdn(Specs.edge(A).endsOn(LocalDate.parse("2026-11-25")));
+        one.interventions = new Interventions(List.of(
+                new Intervention.Freeze("f1", Optional.empty(), Intervention.Freeze.Scope.RETURNS, one.claim())));
+
+        one.after(Duration.ofHours(1));
+
+        assertThat(one.share(B)).isZero();
     }
 
     @Test

@@ -179,7 +179,7 @@ class SignalGateTest {
 
     @Test
     @Tag("slow")
-    void reported_errors_hold_the_end_of_a_contract_only_until_its_last_day() {
+    void a_few_reported_errors_hold_the_end_of_a_contract_only_until_its_last_day() {
         PlanBench bench = new PlanBench();
         bench.round();
         bench.cdn(Specs.edge(A).endsOn(LocalDate.parse("2026-11-26")));
@@ -192,6 +192,20 @@ class SignalGateTest {
 
         bench.after(LONG);
         assertThat(bench.share(A)).isZero();
+    }
+
+    @Test
+    void many_reported_errors_hold_the_end_of_a_contract_also_on_its_last_day() {
+        PlanBench bench = new PlanBench();
+        bench.round();
+        bench.cdn(Specs.edge(A).endsOn(LocalDate.parse("2026-11-25")));
+        bench.cdn(Specs.edge(B).signals(Measure.ERROR_RATIO));
+        bench.readings.put("b-errorRatio", new Reading.Known(0.4));
+
+        bench.after(Duration.ofMinutes(10));
+
+        assertThat(bench.share(A)).isEqualTo(7_000);
+        assertThat(bench.because).contains("(endsOn), but 40 % of the requests to b fail");
     }
 
     @Test

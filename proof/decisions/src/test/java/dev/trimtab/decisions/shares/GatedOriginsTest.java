@@ -172,6 +172,32 @@ class GatedOriginsTest {
     }
 
     @Test
+    void users_go_on_from_a_standby_with_many_errors_once_the_gate_is_open() {
+        assertThat(lastShares("""
+                edge a weight=100
+                edge b weight=0
+                origin o gate
+                1m fail b 20% *
+                10m fail a 100% *
+                end 13m
+                """)).isEqualTo(Map.of("b", 100, "o", 9_900));
+    }
+
+    @Test
+    void a_drained_cdn_does_not_keep_users_on_errors_once_the_gate_is_open() {
+        assertThat(lastShares("""
+                edge a weight=40
+                edge b weight=30
+                edge c weight=30
+                origin o gate
+                1m drain d b * until 1h
+                1m fail c 20% *
+                15m fail a 100% *
+                end 30m
+                """).getOrDefault("o", 0)).isGreaterThan(5_000);
+    }
+
+    @Test
     void a_drain_that_is_refused_with_an_open_gate_is_refused_with_a_closed_one() {
         assertThat(run("""
                 edge a weight=50
