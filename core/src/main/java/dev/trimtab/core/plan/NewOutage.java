@@ -128,6 +128,12 @@ public final class NewOutage {
                                 && !situation.target(to.region(), from.cdn()).unhealthy());
     }
 
+    /** Whether an outage has just begun in one region, and a probe of the same CDN has just failed in another. */
+    static boolean maySpread(Target failing, Target elsewhere) {
+        return notAllProbedSince(failing)
+                && elsewhere.verdict().evidence().last().failed() > 0;
+    }
+
     /** Says until when other regions make no room for the users of a failing target. */
     static Optional<String> roomAwaited(Target from) {
         boolean waits = notAllProbedSince(from) && inAllRegions(from).anyMatch(NewOutage::mayBeUnnoticedAt);

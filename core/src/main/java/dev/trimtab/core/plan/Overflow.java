@@ -120,7 +120,9 @@ record Overflow(Situation situation, RegionId region, Planner.Refused refused) {
     /** Holds a CDN that is down in another region, and may fail as often here. With intermittent errors, the verdicts differ by chance. */
     private static Optional<String> faultOfOtherRegion(Target to) {
         return to.inAllRegions()
-                .filter(there -> there.unhealthy() && TargetComparison.mayShareFault(there.verdict(), to.verdict()))
+                .filter(there -> there.unhealthy()
+                        && (TargetComparison.mayShareFault(there.verdict(), to.verdict())
+                                || NewOutage.maySpread(there, to)))
                 .findFirst()
                 .map(there -> to + " is unhealthy in " + there.region() + ", and may fail as often here ("
                         + to.healthInNumbers() + ")");

@@ -20,6 +20,7 @@ import dev.trimtab.core.spec.ProbeKind;
 import dev.trimtab.core.spec.ProbeSpec;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -544,9 +545,10 @@ record Target(Situation situation, RegionId region, CdnId cdn) {
 
     /** Whether the last day of its contract has ended. */
     boolean contractOver() {
-        return lastDayBegun()
-                && situation.reached(
-                        Situation.leavesAt(spec()).plus(Situation.ENDING_EARLY).plus(Duration.ofDays(1)));
+        return spec().endsOn()
+                .filter(day -> situation.reached(
+                        day.plusDays(1).atStartOfDay(ZoneOffset.UTC).toInstant()))
+                .isPresent();
     }
 
     /** Whether its contract ends later than that of another CDN, or never. */

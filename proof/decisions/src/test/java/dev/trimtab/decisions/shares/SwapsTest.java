@@ -59,4 +59,18 @@ class SwapsTest {
         assertThat(lastSharesIn("de", TWO_EDGES + "30s demand 130%\n2m drain d a de until 10m\nend 3m"))
                 .containsEntry("a", 5_000);
     }
+
+    @Test
+    void a_region_makes_no_room_on_a_cdn_whose_new_errors_have_reached_it() {
+        assertThat(Runs.allShares("""
+                region de 40%
+                region default 60%
+                edge a weight=50 capacity=70%
+                edge b weight=50 capacity=70%
+                origin o capacity=50%
+                7m fail a 50% *
+                seed 1
+                end 8m
+                """)).hasSizeGreaterThan(2).allMatch(shares -> shares.getOrDefault("a", 0) <= 5_000);
+    }
 }
