@@ -161,6 +161,9 @@ record PartialMoves(Situation situation, RegionId region, Planner.Refused refuse
     }
 
     private Optional<Departure> toBetterTarget(Target from) {
+        if (!gains(from) && !joins(from)) {
+            return Optional.empty();
+        }
         Predicate<Target> better = to -> !(to.ending() && from.verdict().slowOnly())
                 && (TargetComparison.gains(from.verdict(), to.verdict())
                         || TargetComparison.likelyGain(from.verdict(), to.verdict()));
@@ -172,6 +175,9 @@ record PartialMoves(Situation situation, RegionId region, Planner.Refused refuse
     }
 
     private Optional<Departure> toLaterContract(Target from) {
+        if (!from.ending()) {
+            return Optional.empty();
+        }
         return reduce(
                 from,
                 endingBp(from),
@@ -185,10 +191,8 @@ record PartialMoves(Situation situation, RegionId region, Planner.Refused refuse
         if (from.sorryPage()) {
             return Optional.empty();
         }
-        Optional<Departure> forFault = gains(from) || joins(from) ? toBetterTarget(from) : Optional.empty();
-        Optional<Departure> forContract = from.ending() ? toLaterContract(from) : Optional.empty();
         // If both reasons apply, the one that moves more users counts.
-        return Stream.concat(forFault.stream(), forContract.stream())
+        return Stream.concat(toBetterTarget(from).stream(), toLaterContract(from).stream())
                 .max(Comparator.comparingInt(
                         one -> one.stays().isPresent() ? 0 : one.users().bp()));
     }
@@ -387,7 +391,10 @@ record PartialMoves(Situation situation, RegionId region, Planner.Refused refuse
 
     /** Why a target that fails partly keeps all of its users; empty if some should leave, because their departure has the reason then. */
     Optional<String> whyNoneLeave(Target from) {
-        if (situation.pinned(region) || from.drained() || relief(from).isPresent()) {
+        if (situation.pinned(region)
+                || from.drained()
+                || toBetterTarget(from).isPresent()
+                || toLaterContract(from).filter(due -> due.stays().isEmpty()).isPresent()) {
             return Optional.empty();
         }
         if (!gains(from)) {

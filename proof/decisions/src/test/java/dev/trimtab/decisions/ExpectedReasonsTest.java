@@ -429,6 +429,18 @@ class ExpectedReasonsTest {
     }
 
     @Test
+    void the_end_of_a_contract_does_not_hide_why_users_stay_with_errors() {
+        assertThat(reasons("""
+                edge a weight=50
+                edge b weight=50
+                1m fail b 100% *
+                2m ending a
+                2m fail a 15% *
+                end 10m
+                """).toString()).contains("a is degraded and keeps 100 %: no other CDN");
+    }
+
+    @Test
     void a_partial_fault_says_until_when_it_waits_for_a_recovered_cdn() {
         assertThat(reasons("""
                 edge a weight=50
