@@ -250,17 +250,14 @@ public final class ControlLoop {
         if (state.current().isPresent()) {
             return;
         }
-        List<DnsProvider> providers = input.providersOf(name);
-        Optional<Synchronizer.FirstRead> read = synchronizer.firstRead(name, providers);
+        Optional<Synchronizer.FirstRead> read = synchronizer.firstRead(name, input.providersOf(name));
         boolean known = read.filter(found -> found.publication().isEmpty()).isPresent();
         if (!known || !state.recordsRead()) {
             states.put(
                     name.name(),
-                    read.map(found -> state.recovered(
-                                    name,
-                                    Capabilities.commonDivision(capabilities(providers)),
-                                    found.publication(),
-                                    input.now()))
+                    read.map(found -> found.publication()
+                                    .map(held -> state.continuing(held, stepInput(name, true, input)))
+                                    .orElseGet(state::readWithoutPlan))
                             .orElseGet(state::unread),
                     input.lease().isPresent());
         }
@@ -310,7 +307,8 @@ public final class ControlLoop {
     private StepInput stepInput(NameSpec name, boolean evaluateAll, RoundInput input) {
         NameState state = states.get(name.name());
         List<DnsProvider> providers = input.providersOf(name);
-        List<Capabilities> capabilities = capabilities(providers);
+        List<Capabilities> capabilities =
+                providers.stream().map(DnsProvider::capabilities).toList();
         boolean absent = absent(name, providers);
         List<RegionId> regions = state.current()
                 .filter(plan -> absent)
@@ -343,10 +341,6 @@ public final class ControlLoop {
                 approvals.of(name.name()),
                 input.fence().filter(fence -> !absent),
                 input.now());
-    }
-
-    private static List<Capabilities> capabilities(List<DnsProvider> providers) {
-        return providers.stream().map(DnsProvider::capabilities).toList();
     }
 
     /** Whether a target has a share in the plan, or still has one at a provider. */

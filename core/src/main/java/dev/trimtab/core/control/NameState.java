@@ -3,9 +3,8 @@ package dev.trimtab.core.control;
 import dev.trimtab.core.health.NameHealth;
 import dev.trimtab.core.name.ClockSkewGuard;
 import dev.trimtab.core.name.ImmutableMaps;
+import dev.trimtab.core.plan.InferredStates;
 import dev.trimtab.core.plan.Plan;
-import dev.trimtab.core.plan.ShareDivision;
-import dev.trimtab.core.plan.TargetMemory;
 import dev.trimtab.core.plan.TargetStates;
 import dev.trimtab.core.port.PlanStore;
 import dev.trimtab.core.records.Generation;
@@ -13,7 +12,6 @@ import dev.trimtab.core.records.Publication;
 import dev.trimtab.core.safety.Decider;
 import dev.trimtab.core.safety.Decision;
 import dev.trimtab.core.safety.SafetyContext.Condition;
-import dev.trimtab.core.spec.NameSpec;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -85,14 +83,14 @@ public record NameState(
                 keptFor);
     }
 
-    /** Continues from the records at the providers, which may hold a plan of ours. */
-    NameState recovered(NameSpec name, ShareDivision division, Optional<Publication> found, Instant now) {
-        return found.map(held -> continuing(name, division, held, now)).orElseGet(() -> with(memory, true, inherited));
+    /** The providers hold no plan of ours. */
+    NameState readWithoutPlan() {
+        return with(memory, true, inherited);
     }
 
     /** Continues from a plan that a provider holds. */
-    NameState continuing(NameSpec name, ShareDivision division, Publication held, Instant now) {
-        TargetStates states = TargetMemory.outWhereUnserved(memory.targetStates(), name, division, held.plan(), now);
+    NameState continuing(Publication held, StepInput input) {
+        TargetStates states = InferredStates.of(input.situation(memory), held.plan());
         return with(memory.with(held, states), true, held.generation());
     }
 

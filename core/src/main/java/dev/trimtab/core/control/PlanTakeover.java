@@ -47,7 +47,7 @@ final class PlanTakeover {
     private static NameState takeOver(NameState state, Snapshot found, StepInput input) {
         Optional<NameState> taken = found.plan(input.name())
                 .map(plan -> new Publication(plan, found.generation(), Move.FIRST, input.now()))
-                .map(held -> state.continuing(input.name(), input.division(), held, input.now()));
+                .map(held -> state.continuing(held, input));
         // In mode observe, records with another generation could not be written.
         boolean observed = taken.isPresent() && input.name().automation() == Automation.OBSERVE;
         return input.fence()

@@ -2,14 +2,10 @@ package dev.trimtab.core.plan;
 
 import dev.trimtab.core.intervention.Intervention;
 import dev.trimtab.core.intervention.Interventions;
-import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.name.Shares;
 import dev.trimtab.core.name.SteeredName;
-import java.util.Comparator;
 import java.util.Optional;
-import java.util.function.Function;
-import java.util.function.ToIntFunction;
 
 /**
  * How shares can be divided, as supported by every provider of a name.
@@ -34,11 +30,6 @@ public enum ShareDivision {
     /** Whether any provider holds one answer. */
     public boolean oneAnswer() {
         return this != WEIGHTS;
-    }
-
-    /** Where a provider holds one answer, the maximum gets it: the highest weight, then the first name. */
-    static <T> Comparator<T> preferred(ToIntFunction<T> weight, Function<T, CdnId> cdn) {
-        return Comparator.comparingInt(weight).thenComparing(cdn, Comparator.reverseOrder());
     }
 
     /**

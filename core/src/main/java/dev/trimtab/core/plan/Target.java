@@ -33,7 +33,9 @@ import java.util.stream.Stream;
 
 /** One CDN of a name in one region, with what a situation knows of it. */
 record Target(Situation situation, RegionId region, CdnId cdn) {
-    static final Comparator<Target> PREFERRED = ShareDivision.preferred(Target::weight, Target::cdn);
+    /** Where a provider holds one answer, the maximum gets it: the highest weight, then the first name. */
+    static final Comparator<Target> PREFERRED =
+            Comparator.comparingInt(Target::weight).thenComparing(Target::cdn, Comparator.reverseOrder());
 
     /** Probability of treating a healthy target as not healthy. */
     static final double CLEAN_ALPHA = 0.05;

@@ -3,14 +3,9 @@ package dev.trimtab.core.plan;
 import dev.trimtab.core.health.ProbeCounts;
 import dev.trimtab.core.health.Verdict;
 import dev.trimtab.core.intervention.Intervention;
-import dev.trimtab.core.name.RegionId;
-import dev.trimtab.core.name.Shares;
 import dev.trimtab.core.spec.FailbackSpec;
-import dev.trimtab.core.spec.NameSpec;
-import dev.trimtab.core.spec.TargetSpec;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Comparator;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -18,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The only writer of what is remembered of each CDN. Health is noted in every round. That users left a CDN, or came back, is
- * noted only when a plan that moves them is accepted.
+ * noted only when a plan that moves them is accepted. For plans of other controllers, see {@link InferredStates}.
  */
 public final class TargetMemory {
     /** Not in every round, because each change of a state is stored. */
@@ -336,41 +331,6 @@ public final class TargetMemory {
     }
 
     // ---- when the providers hold other shares than the accepted ones
-
-    /**
-     * States of the CDNs for a plan that was read from the records. A target with weight but without share was out: it
-     * returns after a hold-down and in steps. One with clearly less than its weight was returning: it continues from
-     * there. Known states other than {@code In} are kept. With one answer, only targets that are preferred to the served one were out.
-     */
-    public static TargetStates outWhereUnserved(
-            TargetStates known, NameSpec name, ShareDivision division, Plan held, Instant now) {
-        TreeMap<TargetStates.Key, StateWithRelapses> targetStates = new TreeMap<>(known.byRegionAndCdn());
-        for (RegionId region : held.shares().keySet()) {
-            for (TargetSpec target : name.targets()) {
-                StateWithRelapses remembered = known.of(region, target.cdn());
-                int share = held.in(region).of(target.cdn());
-                int configured = name.configuredBp(region, target);
-                boolean less = share < configured - Shares.PROVIDER_ROUNDING_BP || (share == 0 && configured > 0);
-                boolean notDue = division.oneAnswer() && share == 0 && preferredOneServes(name, region, target, held);
-                if (less && !notDue && remembered.state() instanceof TargetState.In) {
-                    StateWithRelapses next = share == 0
-                            ? remembered
-                                    .with(new TargetState.Out(
-                                            now, name.failback().holdDown(), Optional.empty()))
-                                    .with(remembered.faults().failingAtLatest(now))
-                            : remembered.with(new TargetState.Returning(share, now, now));
-                    targetStates.put(new TargetStates.Key(region, target.cdn()), next);
-                }
-            }
-        }
-        return new TargetStates(targetStates);
-    }
-
-    private static boolean preferredOneServes(NameSpec name, RegionId region, TargetSpec target, Plan held) {
-        Comparator<TargetSpec> preferred = ShareDivision.preferred(one -> one.weight(region), TargetSpec::cdn);
-        return name.targets().stream()
-                .anyMatch(other -> held.in(region).of(other.cdn()) > 0 && preferred.compare(other, target) > 0);
-    }
 
     /** A cache does not warm up until its new share is written. Otherwise the parts of a failover would pile up, and arrive as one. */
     public static TargetStates withCachesPaused(

@@ -328,7 +328,7 @@ public final class CaseGenerator {
         List<CaseEvent> others = List.copyOf(events);
         int count = others.isEmpty() ? 0 : when.pick(List.of(0, 0, 0, 0, 1, 3));
         for (int i = 0; i < count; i++) {
-            events.add(new CaseEvent.Restart(when.pick(others).t() + when.between(1, 200)));
+            events.add(new CaseEvent.Restart(when.pick(others).t() + when.between(1, 200), false));
         }
     }
 

@@ -33,11 +33,12 @@ import java.util.stream.Collectors;
  * <p>{@code settings default networks=5 probes=2} changes {@link Settings}. {@code only=page2} at the end of a fault limits it to
  * one probe, and {@code only=network} to the first network of a region. {@code atMost=80%} at a CDN adds a custom safety rule for
  * its share. {@code signal a 10%} and {@code signal a unknown} set the errors that users report, and {@code ending a} ends a contract.
- * From {@code blind a} until {@code seen a}, the first network of each region cannot probe a CDN.
+ * From {@code blind a} until {@code seen a}, the first network of each region cannot probe a CDN. {@code restart empty} loses the store.
  */
 public final class CaseText {
     private static final Pattern TIME = Pattern.compile("(?:(\\d+)h)?(?:(\\d+)m)?(?:(\\d+)s)?");
     private static final String EVERYWHERE = "*";
+    private static final String EMPTY = "empty";
     private static final String UNKNOWN = "unknown";
 
     private Settings settings = Settings.DEFAULT;
@@ -158,7 +159,7 @@ public final class CaseText {
             case "freeze" -> events.add(new CaseEvent.Freeze(t, word.apply(1), word.apply(2), seconds(word.apply(4))));
             case "end" -> events.add(new CaseEvent.End(t, word.apply(1)));
             case "approve" -> events.add(new CaseEvent.Approve(t));
-            case "restart" -> events.add(new CaseEvent.Restart(t));
+            case "restart" -> events.add(new CaseEvent.Restart(t, words.contains(EMPTY)));
             default -> throw new IllegalArgumentException("unknown event " + words);
         }
     }
@@ -310,7 +311,7 @@ public final class CaseText {
                 "freeze " + freeze.id() + " " + freeze.scope() + " until " + time(freeze.until());
             case CaseEvent.End end -> "end " + end.id();
             case CaseEvent.Approve approve -> "approve";
-            case CaseEvent.Restart restart -> "restart";
+            case CaseEvent.Restart restart -> restart.withoutStore() ? "restart " + EMPTY : "restart";
         };
     }
 

@@ -130,6 +130,6 @@ public sealed interface CaseEvent {
     /** An operator approves the plan that waits for it, if any. */
     record Approve(long t) implements CaseEvent {}
 
-    /** The controller starts again, and knows only what it has stored. Reports reach it after its first round. */
-    record Restart(long t) implements CaseEvent {}
+    /** The controller starts again, and knows only what it has stored, or nothing. Reports reach it after its first round. */
+    record Restart(long t, boolean withoutStore) implements CaseEvent {}
 }

@@ -276,6 +276,9 @@ public final class EngineRun {
                         .flatMap(Decision::wanted)
                         .ifPresent(plan -> controller.loop().approve(name, plan.digest()));
             case CaseEvent.Restart restart -> {
+                if (restart.withoutStore()) {
+                    world.store().lose();
+                }
                 world.election().expire();
                 controller = world.controller(controller.id(), spec, this::recordAlarm);
                 record(controller.compete(now()));
