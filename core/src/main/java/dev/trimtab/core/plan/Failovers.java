@@ -8,6 +8,7 @@ import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.RegionId;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -321,7 +322,7 @@ record Failovers(Situation situation, RegionId region, Planner.Refused refused) 
 
     /**
      * Until when users wait on a failing edge, because the other edges failed recently too: users may not go back to
-     * it yet, or the fault is younger than one TTL and the other edge has not worked well for five minutes. A
+     * it yet, or the fault is younger than a {@link #shortFault} and the other edge has not worked well for five minutes. A
      * short fault would be over before users follow a DNS change. Empty when users need not wait, or no other edge
      * works.
      */
@@ -329,7 +330,7 @@ record Failovers(Situation situation, RegionId region, Planner.Refused refused) 
         return targets()
                 .filter(other -> other.edge() && other.usable() && !other.drained())
                 .map(other -> {
-                    Instant lasts = olderThanTtlAt(failing.verdict(), other);
+                    Instant lasts = lastingAt(failing.verdict(), other);
                     Instant from = other.returns().takesFailoverFrom();
                     return other.returns().noRecentFault() || from.isAfter(lasts) ? from : lasts;
                 })
@@ -338,16 +339,28 @@ record Failovers(Situation situation, RegionId region, Planner.Refused refused) 
     }
 
     /**
-     * A verdict begins anew after a restart or lucky probes, so what is remembered counts while probes fail. Not beside an edge that has
+     * From when a fault is no longer short. A verdict begins anew after a restart or lucky probes, so what is remembered counts while probes fail. Not beside an edge that has
      * errors, too: users would then follow each short outage of either.
      */
-    private Instant olderThanTtlAt(Verdict failing, Target other) {
+    private Instant lastingAt(Verdict failing, Target other) {
         if (TargetComparison.intermittentForMinutes(failing)) {
             return situation.now();
         }
         boolean sameFault = failing.evidence().passedInARow() == 0 && other.faultless() && !other.hasManyErrors();
-        return (sameFault ? situation.targetStates().since(failing) : failing.since())
-                .plus(situation.name().ttl());
+        Instant began = sameFault ? situation.targetStates().since(failing) : failing.since();
+        return began.plus(shortFault(began, other));
+    }
+
+    /**
+     * One TTL, because users would not follow sooner. A long TTL must not keep them on a dead edge, so it counts only until the other
+     * edge has been usable for five minutes, and for five minutes at most.
+     */
+    private Duration shortFault(Instant began, Target other) {
+        Duration untilLongOver = Duration.between(began, other.returns().outageLongOverAt());
+        return Collections.min(List.of(
+                situation.name().ttl(),
+                ReturnConditions.WORSE_AFTER,
+                Collections.max(List.of(untilLongOver, Situation.USERS_FOLLOW))));
     }
 
     /** Whether a target has failed for as long as this sorry page requires. */

@@ -4,6 +4,8 @@ import dev.trimtab.core.health.AffectedUsers;
 import dev.trimtab.core.health.Verdict;
 import dev.trimtab.core.name.Shares;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.BiPredicate;
 
@@ -48,8 +50,9 @@ final class SharedAnswer {
         Situation situation = from.situation();
         return to.regionalOutage()
                 .filter(any -> !to.usable() && !needsRoomAtOrigin(to))
-                .map(users ->
-                        users.failingNow() > HALF ? LONG_WAIT : situation.name().ttl())
+                .map(users -> users.failingNow() > HALF
+                        ? LONG_WAIT
+                        : Collections.min(List.of(LONG_WAIT, situation.name().ttl())))
                 .flatMap(wait -> situation.pending(
                         situation.targetStates().since(from.verdict()).plus(wait)))
                 .map(end -> to + " is down in some regions, so users wait" + PlanReasons.until(end) + " for " + from

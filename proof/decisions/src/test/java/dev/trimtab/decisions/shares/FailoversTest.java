@@ -633,4 +633,18 @@ class FailoversTest {
                 end 12m
                 """)).containsOnlyKeys("c");
     }
+
+    @ParameterizedTest
+    @CsvSource({"30m, 30m40s", "6m, 11m10s"})
+    void a_long_ttl_does_not_keep_users_on_a_dead_cdn_beside_one_with_errors(String dies, String end) {
+        assertThat(lastShares("""
+                settings default ttl=3600
+                edge a weight=50
+                edge b weight=50
+                2m fail a 100%% *
+                4m fail a 15%% *
+                %s fail b 100%% *
+                end %s
+                """.formatted(dies, end))).containsOnlyKeys("a");
+    }
 }
