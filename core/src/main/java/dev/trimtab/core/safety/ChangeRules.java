@@ -165,9 +165,11 @@ final class ChangeRules {
         if (recent.size() < limit) {
             return CHANGES_PER_HOUR.allows(numbers);
         }
-        Instant lifts = recent.isEmpty()
-                ? input.at()
-                : recent.get(recent.size() - Math.max(1, limit)).plus(SafetyReview.HOUR);
+        if (limit <= 0) {
+            return CHANGES_PER_HOUR.holds(
+                    numbers, "a higher `limits.changesPerHour`, or a lower `limits.reservedForFailovers`");
+        }
+        Instant lifts = recent.get(recent.size() - limit).plus(SafetyReview.HOUR);
         return CHANGES_PER_HOUR.holds(
                 numbers,
                 "waiting until " + lifts.truncatedTo(ChronoUnit.SECONDS) + ", or a higher `limits.changesPerHour`");

@@ -441,6 +441,20 @@ class ExpectedReasonsTest {
     }
 
     @Test
+    void a_limit_of_no_returns_announces_no_end() {
+        assertThat(Judge.run(CaseText.read("""
+                settings default changesPerHour=6
+                region default 100%
+                edge a weight=50
+                edge b weight=50
+                2m fail a 100% *
+                4m fail a 0% *
+                end 30m
+                """)).alarms().toString())
+                .contains("to lift it: a higher `limits.changesPerHour`, or a lower");
+    }
+
+    @Test
     void a_partial_fault_says_until_when_it_waits_for_a_recovered_cdn() {
         assertThat(reasons("""
                 edge a weight=50
