@@ -91,7 +91,7 @@ record PartialMoves(Situation situation, RegionId region, Planner.Refused refuse
     /** Whether a target with many errors was due when another region took its last step. A few lucky probes suffice to miss that. */
     private boolean catchesUp(Target from, Target other) {
         Instant due = from.state() instanceof TargetState.Eased own
-                ? own.steppedAt().plus(situation.failback().stepEvery())
+                ? own.steppedAt().plus(from.pauseBetweenPartialMoves())
                 : Instant.MIN;
         return other.state() instanceof TargetState.Eased step
                 && !step.steppedAt().isBefore(due)
@@ -302,7 +302,7 @@ record PartialMoves(Situation situation, RegionId region, Planner.Refused refuse
         int step = from.others().anyMatch(to -> undoesFailover(from, to) && alternative(from, to))
                 ? held
                 : Math.max(situation.failback().stepMaxBp(), STEP_TIMES * movedBp(from));
-        int least = large ? Math.min(situation.failback().firstStepBp(), configured / 2) : configured / 2;
+        int least = large ? Math.min(CapacityLimits.TRICKLE_BP, configured / 2) : configured / 2;
         return Math.max(Math.min(least, held), held - step);
     }
 

@@ -21,6 +21,7 @@ import dev.trimtab.core.spec.ProbeSpec;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -42,6 +43,7 @@ record Target(Situation situation, RegionId region, CdnId cdn) {
 
     private static final double CERTAIN_ALPHA = 0.01;
     private static final Duration LONG_OUTAGE = Duration.ofMinutes(5);
+    private static final Duration PAUSE_WITH_ERRORS_MAX = Duration.ofMinutes(5);
     private static final Duration STEADY_AFTER = Duration.ofMinutes(1);
 
     TargetStates.Key key() {
@@ -437,10 +439,16 @@ record Target(Situation situation, RegionId region, CdnId cdn) {
     /** The end of the pause after its last partial move, or after the last step of its return; empty when that has passed. */
     Optional<Instant> pauseEnds() {
         return switch (state()) {
-            case TargetState.Eased last -> situation.pauseEnds(last.steppedAt());
+            case TargetState.Eased last -> situation.pending(last.steppedAt().plus(pauseBetweenPartialMoves()));
             case TargetState.Returning last -> situation.pauseEnds(last.steppedAt());
             default -> Optional.empty();
         };
+    }
+
+    /** As between the steps of a return. But a slow return is no reason to keep users on errors for long. */
+    Duration pauseBetweenPartialMoves() {
+        Duration pause = situation.failback().stepEvery();
+        return ending() || slowEdge() ? pause : Collections.min(List.of(pause, PAUSE_WITH_ERRORS_MAX));
     }
 
     static Optional<Instant> lastPauseEnds(Stream<Target> targets) {

@@ -545,4 +545,16 @@ class PartialFaultsTest {
                 seed 2
                 """).get("b")).isGreaterThanOrEqualTo(9_900);
     }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"stepEvery=900", "firstStep=25 stepMax=25 returnPerChange=25"})
+    void the_settings_of_returns_keep_no_users_on_many_errors(String settings) {
+        assertThat(lastShares("""
+                settings default networks=5 %s
+                edge a weight=50
+                edge b weight=50
+                2m fail a 30%% *
+                end 20m
+                """.formatted(settings))).containsEntry("a", 100);
+    }
 }
