@@ -31,8 +31,8 @@ import java.util.stream.Stream;
  * Opens the gates of origins that plans need, and closes them when no plan does. Only the leader sends requests. They
  * run in their own lanes and delay nothing. Used only by the thread of the control loop, except for the answers.
  *
- * <p>No gate is closed before the records of all names with its origin were read, or while resolvers may have cached its answer. Apart from that, a new leader closes
- * all gates that no plan needs after a minute.
+ * <p>No gate is closed before the records of all names with its origin were read, or while resolvers may have cached it.
+ * Apart from that, a new leader closes all gates that no plan needs after a minute.
  */
 final class OriginGateControl {
     private final LoopPorts ports;
@@ -43,7 +43,7 @@ final class OriginGateControl {
     private SortedMap<CdnId, OriginGate> gates = new TreeMap<>();
     /** Origins behind gates that plans need, by name. */
     private final SortedMap<SteeredName, SortedSet<CdnId>> needed = new TreeMap<>();
-    /** When DNS may last have answered with each origin. Before this term, it may always have. */
+    /** When DNS may last have answered with each origin. A new leader assumes that it did until now. */
     private final Map<CdnId, Instant> lastAnswered = new HashMap<>();
 
     OriginGateControl(LoopPorts ports, NameStates states) {
@@ -118,7 +118,9 @@ final class OriginGateControl {
         gates.forEach((cdn, gate) -> {
             CdnSpec spec = round.spec().cdn(cdn);
             boolean carries = carries(round, cdn);
-            if (carries || !lastAnswered.containsKey(cdn)) {
+            if (carries
+                    || !lastAnswered.containsKey(cdn)
+                    || (!(gate instanceof OriginGate.Closed) && !unused(round, cdn))) {
                 lastAnswered.put(cdn, now);
             }
             OriginGate.Step step = gate.next(
@@ -133,7 +135,10 @@ final class OriginGateControl {
                     now);
             next.put(cdn, step.gate());
             raise(cdn, gate, step.gate(), now);
-            step.request().ifPresent(request -> send(spec, request, step.gate().token()));
+            // A closing gate repeats its request.
+            step.request()
+                    .filter(request -> request == OriginGate.Request.OPEN || !mayBeCached(round, cdn))
+                    .ifPresent(request -> send(spec, request, step.gate().token()));
         });
         gates = next.equals(gates) ? gates : next;
     }
@@ -163,23 +168,18 @@ final class OriginGateControl {
         return round.names().values().stream().anyMatch(seen -> seen.uses(cdn));
     }
 
-    /** Whether no records have sent users to the origin for the longest TTL of its names. */
-    private boolean unused(RoundView round, CdnId cdn) {
-        if (!inNoRecords(round, cdn)) {
-            lastAnswered.put(cdn, round.at());
-            return false;
-        }
+    /** Whether resolvers may still answer with the origin, by the longest TTL of its names. */
+    private boolean mayBeCached(RoundView round, CdnId cdn) {
         Instant last = lastAnswered.getOrDefault(cdn, round.at());
         return round.spec().names().values().stream()
-                .filter(name -> name.target(cdn).isPresent())
-                .allMatch(name -> ClockSkewGuard.passed(last, name.ttl(), round.at()));
+                .anyMatch(name -> name.target(cdn).isPresent() && !ClockSkewGuard.passed(last, name.ttl(), round.at()));
     }
 
     /**
      * Whether it is certain that no records send users to the origin. It is not while the records of a name with this
      * target are unknown, or while a provider holds an older plan that uses it.
      */
-    private boolean inNoRecords(RoundView round, CdnId cdn) {
+    private boolean unused(RoundView round, CdnId cdn) {
         boolean known = round.spec().names().values().stream()
                 .filter(name -> name.target(cdn).isPresent())
                 .allMatch(name -> round.names().containsKey(name.name())

@@ -60,7 +60,7 @@ public sealed interface OriginGate {
      *
      * @param wanted whether the plan of any name needs it
      * @param carries whether any name gives it share
-     * @param unused whether it is certain that no records or cached answers send users there; asked only when that matters
+     * @param unused whether it is certain that no records send users there; asked only when that matters
      * @param provenSince whether probes from outside reach the origin that were started after a given time
      * @param proofMax how long that may take
      * @param answer the answer to the last request, reported once

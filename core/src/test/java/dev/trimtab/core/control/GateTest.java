@@ -394,6 +394,17 @@ class GateTest {
     }
 
     @Test
+    void a_long_ttl_does_not_delay_the_report_that_a_gate_does_not_answer() {
+        World world = gated().withNames(name -> name.ttl(Duration.ofHours(1)));
+        world.gate.behaves(Manner.BREAKS);
+        bothEdges(world);
+
+        world.run(OriginGate.ANSWER_MAX.plusSeconds(30));
+
+        assertThat(world.events).extracting(Event::type).contains(Event.Type.GATE_REFUSED);
+    }
+
+    @Test
     void a_new_leader_closes_no_gate_before_it_has_read_the_records() {
         World world = closedToProbes();
         pinToOrigin(world);
