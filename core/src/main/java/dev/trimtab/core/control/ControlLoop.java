@@ -14,6 +14,7 @@ import dev.trimtab.core.port.DnsProvider;
 import dev.trimtab.core.port.Leadership;
 import dev.trimtab.core.port.LoopPorts;
 import dev.trimtab.core.records.Capabilities;
+import dev.trimtab.core.records.Publication;
 import dev.trimtab.core.records.Snapshot;
 import dev.trimtab.core.safety.SafetyContext;
 import dev.trimtab.core.spec.NameSpec;
@@ -253,13 +254,22 @@ public final class ControlLoop {
         Optional<Synchronizer.FirstRead> read = synchronizer.firstRead(name, input.providersOf(name));
         boolean known = read.filter(found -> found.publication().isEmpty()).isPresent();
         if (!known || !state.recordsRead()) {
-            states.put(
-                    name.name(),
-                    read.map(found -> found.publication()
-                                    .map(held -> state.continuing(held, stepInput(name, true, input)))
-                                    .orElseGet(state::readWithoutPlan))
-                            .orElseGet(state::unread),
-                    input.lease().isPresent());
+            NameState next = read.map(found -> found.publication()
+                            .map(held -> continuing(name, held, input))
+                            .orElseGet(state::readWithoutPlan))
+                    .orElseGet(state::unread);
+            states.put(name.name(), next, input.lease().isPresent());
+        }
+    }
+
+    /** A bug must stop only this name. */
+    private NameState continuing(NameSpec name, Publication held, RoundInput input) {
+        NameState state = states.get(name.name());
+        try {
+            return state.continuing(held, stepInput(name, true, input));
+        } catch (RuntimeException bug) {
+            failed(name.name(), bug, input.now());
+            return state.unread();
         }
     }
 

@@ -8,7 +8,6 @@ import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.RegionId;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -22,6 +21,9 @@ record Failovers(Situation situation, RegionId region, Planner.Refused refused) 
 
     /** For so long after an origin has recovered, edges may still answer with its errors from their caches. */
     private static final Duration ERRORS_CACHED = Duration.ofMinutes(1);
+
+    /** Errors may make the other edge UNHEALTHY again and again, so the wait needs an end of its own. */
+    private static final Duration SHORT_FAULT_MAX = Duration.ofMinutes(5);
 
     /** Users leave a sorry page only for a target that answers most requests. */
     private static final double HALF = 0.5;
@@ -352,15 +354,14 @@ record Failovers(Situation situation, RegionId region, Planner.Refused refused) 
     }
 
     /**
-     * One TTL, because users would not follow sooner. A long TTL must not keep them on a dead edge, so it counts only until the other
-     * edge has been usable for five minutes, and for five minutes at most.
+     * One TTL, because users would not follow sooner. But a long TTL must not keep them on a dead edge: beyond the usual 30 seconds,
+     * they wait only until the other edge has been usable for five minutes.
      */
     private Duration shortFault(Instant began, Target other) {
-        Duration untilLongOver = Duration.between(began, other.returns().outageLongOverAt());
-        return Collections.min(List.of(
-                situation.name().ttl(),
-                ReturnConditions.WORSE_AFTER,
-                Collections.max(List.of(untilLongOver, Situation.USERS_FOLLOW))));
+        long untilLongOver =
+                Duration.between(began, other.returns().outageLongOverAt()).toMillis();
+        long most = Math.clamp(untilLongOver, Situation.USERS_FOLLOW.toMillis(), SHORT_FAULT_MAX.toMillis());
+        return Duration.ofMillis(Math.min(situation.name().ttl().toMillis(), most));
     }
 
     /** Whether a target has failed for as long as this sorry page requires. */

@@ -38,9 +38,10 @@ public final class InferredStates {
         Duration holdDown = situation.failback().holdDown();
         int share = target.heldBp();
         if (!belowUsualShare(target)) {
-            // Its return may have passed its own share. The users of an origin or a standby then follow in steps, too.
-            boolean mayGrow = share > 0 && target.weight() > 0 && situation.anyStandsIn(target.region());
-            return mayGrow ? known.with(known.relapses().back(now)) : known;
+            // Its return may have passed its own share. As one that is just back, it gets further users only in steps.
+            boolean mayReturn =
+                    share > 0 && target.weight() > 0 && target.others().anyMatch(InferredStates::standsIn);
+            return mayReturn ? known.with(known.relapses().back(now)) : known;
         }
         if (share == 0 && !target.ending()) {
             // A CDN that has been healthy since the moment when users left counts as drained, not as failed.
@@ -48,15 +49,15 @@ public final class InferredStates {
             return known.with(new TargetState.Out(left, holdDown, Optional.empty()))
                     .with(known.faults().failingAtLatest(left));
         }
-        if (share > 0 && !target.ending() && full(target)) {
+        if (!target.ending() && shareExplained(target)) {
             return known.with(new TargetState.Returning(share, now, now));
         }
         // No users have moved now, so no pause follows.
-        return known.with(
-                new TargetState.Eased(share, now.minus(situation.failback().stepEvery()), holdDown, Optional.empty()));
+        Instant left = now.minus(situation.failback().stepEvery());
+        return known.with(new TargetState.Eased(share, left, holdDown, Optional.empty()));
     }
 
-    /** With one answer, only CDNs that are preferred to the published one are. */
+    /** Whether it has fewer users than its weight or its warm share would give it. A single answer names only the preferred CDN. */
     private static boolean belowUsualShare(Target target) {
         int usual = target.weight() > 0 ? target.configuredBp() : target.warmBp();
         if (target.heldBp() > 0) {
@@ -69,20 +70,35 @@ public final class InferredStates {
         return target.others().anyMatch(other -> other.heldBp() > 0 && Target.PREFERRED.compare(other, target) > 0);
     }
 
-    /** A cache counts as filled by the part of its final share that the CDN has. For a standby, that may be all users. */
+    /** Like {@link Target#standsIn}, but a provider may have rounded a warm share up. */
+    private static boolean standsIn(Target target) {
+        return target.weight() == 0 && target.heldBp() > target.warmBp() + Shares.PROVIDER_ROUNDING_BP;
+    }
+
+    /** A cache that may still be filling counts as filled by the part of its final share that the CDN has. */
     private static StateWithRelapses withCache(Target target, StateWithRelapses states) {
-        boolean standsIn = target.standby() && target.heldBp() > target.warmBp() + Shares.PROVIDER_ROUNDING_BP;
-        boolean mayFill = standsIn || (target.weight() > 0 && belowUsualShare(target));
-        if (target.spec().cache().isEmpty() || !mayFill || full(target)) {
+        boolean mayFill = target.standby()
+                ? standsIn(target) && moveUnfinished(target)
+                : target.weight() > 0 && belowUsualShare(target);
+        if (target.spec().cache().isEmpty() || !mayFill || shareExplained(target)) {
             return states;
         }
-        double filled = (double) target.heldBp() / (standsIn ? Shares.WHOLE : target.configuredBp());
+        double filled = (double) target.heldBp() / (target.standby() ? Shares.WHOLE : target.configuredBp());
         return states.with(
                 new StateWithRelapses.Cache(filled, target.situation().now()));
     }
 
-    /** Whether a capacity or a custom rule explains its share. */
-    private static boolean full(Target target) {
-        return target.situation().limits().andRulesOnShares().full(target);
+    /** Whether more users may be on their way to a standby: from a CDN that they have left in part, an origin or a sorry page. */
+    private static boolean moveUnfinished(Target standby) {
+        return standby.situation()
+                .targets(standby.region())
+                .anyMatch(from -> from.edge() ? from.heldBp() > 0 && belowUsualShare(from) : standsIn(from));
+    }
+
+    /** Whether a pin, a capacity or a custom rule explains its share. */
+    private static boolean shareExplained(Target target) {
+        Situation situation = target.situation();
+        return situation.pinned(target.region())
+                || situation.limits().andRulesOnShares().full(target);
     }
 }

@@ -410,11 +410,12 @@ record PartialMoves(Situation situation, RegionId region, Planner.Refused refuse
         if (reducedBp(from) < from.heldBp()) {
             return Optional.of("the better targets may take no users");
         }
-        if (from.weight() == 0 && !from.onlyEdgeLeft()) {
-            return Optional.of("its users leave with a return");
+        if (from.weight() == 0) {
+            return Optional.of(
+                    from.onlyEdgeLeft() ? "it is the last edge that works" : "its users leave with a return");
         }
         return Optional.of(
-                from.weight() == 0 || anyAlternative(from, TargetComparison::large)
+                anyAlternative(from, TargetComparison::large)
                         ? "its last users leave only if it is unhealthy"
                         : "these users leave only if it fails 20 points more than another target");
     }

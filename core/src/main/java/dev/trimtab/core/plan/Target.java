@@ -448,7 +448,9 @@ record Target(Situation situation, RegionId region, CdnId cdn) {
     /** As between the steps of a return. But a slow return is no reason to keep users on errors for long. */
     Duration pauseBetweenPartialMoves() {
         Duration pause = situation.failback().stepEvery();
-        return ending() || slowEdge() ? pause : Collections.min(List.of(pause, PAUSE_WITH_ERRORS_MAX));
+        return (ending() && !failsPartly()) || slowEdge()
+                ? pause
+                : Collections.min(List.of(pause, PAUSE_WITH_ERRORS_MAX));
     }
 
     static Optional<Instant> lastPauseEnds(Stream<Target> targets) {

@@ -40,6 +40,44 @@ class LostStoreTest {
     }
 
     @Test
+    void the_cache_of_a_standby_is_warm_after_a_complete_failover() {
+        assertThat(lastShares("""
+                edge a weight=50 warm=95% cold=20%
+                edge b weight=50 capacity=80% warm=95% cold=20%
+                edge s weight=0 warm=95% cold=20%
+                origin o capacity=10%
+                1m fail a 100% *
+                40m restart empty
+                41m fail b 100% *
+                end 42m
+                """)).containsOnlyKeys("s");
+    }
+
+    @Test
+    void a_warm_share_that_the_provider_has_rounded_up_doubles_no_hold_down() {
+        assertThat(lastShares("""
+                edge a weight=100
+                edge s standby=5%
+                provider d route53
+                1m restart empty
+                5m fail a 100% *
+                7m fail a 0% *
+                end 29m
+                """)).containsKey("a");
+    }
+
+    @Test
+    void users_return_without_a_hold_down_after_a_pin() {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50
+                1m pin p * a=20,b=80 until 15m
+                10m restart empty
+                end 16m
+                """)).containsEntry("a", 3_000);
+    }
+
+    @Test
     void users_who_left_in_part_return_only_with_an_approval() {
         assertThat(lastShares("""
                 settings default failback=manual
