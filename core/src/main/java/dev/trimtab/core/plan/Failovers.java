@@ -341,8 +341,8 @@ record Failovers(Situation situation, RegionId region, Planner.Refused refused) 
     }
 
     /**
-     * From when a fault is no longer short. A verdict begins anew after a restart or lucky probes, so what is remembered counts while probes fail. Not beside an edge that has
-     * errors, too: users would then follow each short outage of either.
+     * From when a fault is no longer short. A verdict begins anew after a restart or lucky probes, so what is remembered counts while
+     * probes fail. Not beside an edge that has errors, too: users would then follow each short outage of either.
      */
     private Instant lastingAt(Verdict failing, Target other) {
         if (TargetComparison.intermittentForMinutes(failing)) {

@@ -224,7 +224,10 @@ record Target(Situation situation, RegionId region, CdnId cdn) {
         return edge() && healthy() && !drained() && barred().isEmpty() && !ending();
     }
 
-    /** Whether it is an edge, and all other edges are down or drained, and one with a weight is down. A failover may have had no better place for their users. */
+    /**
+     * Whether it is an edge, one with a weight is down, and all others are down or drained. A failover may have had no better place for
+     * their users.
+     */
     boolean onlyEdgeLeft() {
         return edge()
                 && others().anyMatch(other -> other.unhealthyEdge() && other.weight() > 0)

@@ -455,6 +455,18 @@ class ExpectedReasonsTest {
     }
 
     @Test
+    void a_standby_with_errors_says_why_it_keeps_its_last_users() {
+        assertThat(reasons("""
+                edge a weight=100
+                edge b weight=0
+                origin o gate
+                1m fail b 20% *
+                10m fail a 100% *
+                end 25m
+                """).toString()).contains("b is degraded and keeps 1 %: it is the last edge that works");
+    }
+
+    @Test
     void a_partial_fault_says_until_when_it_waits_for_a_recovered_cdn() {
         assertThat(reasons("""
                 edge a weight=50

@@ -384,4 +384,16 @@ class EndingContractsTest {
                 end 5m
                 """)).containsOnlyKeys("a");
     }
+
+    @Test
+    void a_long_pause_between_steps_keeps_no_users_on_the_errors_of_an_ending_cdn() {
+        assertThat(lastShares("""
+                settings default stepEvery=1800
+                edge a weight=50
+                edge b weight=50
+                1m ending a
+                3m fail a 24% *
+                end 22m
+                """)).containsOnlyKeys("b");
+    }
 }
