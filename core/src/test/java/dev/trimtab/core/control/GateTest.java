@@ -357,6 +357,7 @@ class GateTest {
         List<OriginGate.Request> before = world.gate.asked();
         world.run(OriginGate.ANSWER_MAX.multipliedBy(2));
         assertThat(since(before, world)).hasSizeGreaterThan(40).containsOnly(OriginGate.Request.OPEN);
+        assertThat(world.events).extracting(Event::type).doesNotContain(Event.Type.GATE_REFUSED);
     }
 
     @Test
