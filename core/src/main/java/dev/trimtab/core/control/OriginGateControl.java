@@ -118,16 +118,18 @@ final class OriginGateControl {
         gates.forEach((cdn, gate) -> {
             CdnSpec spec = round.spec().cdn(cdn);
             boolean carries = carries(round, cdn);
-            if (carries
-                    || !lastAnswered.containsKey(cdn)
-                    || (!(gate instanceof OriginGate.Closed) && !unused(round, cdn))) {
+            // A closed gate is the usual case, and needs no look at the records of all names.
+            boolean closed = gate instanceof OriginGate.Closed;
+            boolean withoutUsers = !carries && (closed || unused(round, cdn));
+            if (!withoutUsers || !lastAnswered.containsKey(cdn)) {
                 lastAnswered.put(cdn, now);
             }
             OriginGate.Step step = gate.next(
                     new OriginGate.Observation(
                             needed.values().stream().anyMatch(origins -> origins.contains(cdn)),
                             carries,
-                            () -> unused(round, cdn),
+                            withoutUsers,
+                            !closed && mayBeCached(round, cdn),
                             opened -> proven(round, cdn, opened),
                             proofMax(round, cdn),
                             Optional.ofNullable(answers.remove(gate.token()))),
@@ -135,10 +137,7 @@ final class OriginGateControl {
                     now);
             next.put(cdn, step.gate());
             raise(cdn, gate, step.gate(), now);
-            // A closing gate repeats its request.
-            step.request()
-                    .filter(request -> request == OriginGate.Request.OPEN || !mayBeCached(round, cdn))
-                    .ifPresent(request -> send(spec, request, step.gate().token()));
+            step.request().ifPresent(request -> send(spec, request, step.gate().token()));
         });
         gates = next.equals(gates) ? gates : next;
     }

@@ -5,13 +5,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
 /**
  * State of the gate in front of an origin, such as a firewall or extra servers. It must be opened before users are sent
  * directly to the origin, and is closed after they have left. States: Closed → Opening → Open (when probes from outside
- * succeed) → Closing. It is never requested to close while users may be on the origin.
+ * succeed) → Closing. It is never requested to close while records or cached answers may send users to the origin.
  *
  * <p>Values are immutable: {@link #next} returns the next state and the request to send. Repeated requests with the same
  * token count as one.
@@ -34,7 +33,7 @@ public sealed interface OriginGate {
     /** Pause before the next request after a refusal, and while the gate does not close. */
     Duration RETRY_AFTER = Duration.ofMinutes(1);
 
-    /** A gate is closed when its origin had no share for this time. */
+    /** A gate is closed when its origin had no share for this time, or for one TTL if that is longer. */
     Duration IDLE_MAX = Duration.ofMinutes(10);
 
     /** A request to a gate. */
@@ -60,7 +59,8 @@ public sealed interface OriginGate {
      *
      * @param wanted whether the plan of any name needs it
      * @param carries whether any name gives it share
-     * @param unused whether it is certain that no records send users there; asked only when that matters
+     * @param withoutUsers whether it has no share, and it is certain that no records send users there
+     * @param cached whether resolvers may still answer with it
      * @param provenSince whether probes from outside reach the origin that were started after a given time
      * @param proofMax how long that may take
      * @param answer the answer to the last request, reported once
@@ -68,20 +68,23 @@ public sealed interface OriginGate {
     record Observation(
             boolean wanted,
             boolean carries,
-            BooleanSupplier unused,
+            boolean withoutUsers,
+            boolean cached,
             Predicate<Instant> provenSince,
             Duration proofMax,
-            Optional<Answer> answer) {
-        /** Whether the gate may be closed without cutting off users. */
-        boolean withoutUsers() {
-            return !carries && unused.getAsBoolean();
-        }
-    }
+            Optional<Answer> answer) {}
 
     /** The next state of the gate, and the request to send now. */
     record Step(OriginGate gate, Optional<Request> request) {
         static Step still(OriginGate gate) {
             return new Step(gate, Optional.empty());
+        }
+
+        /** While answers may be cached, the request is left to a later repetition. */
+        static Step close(Observation observation, String token, Optional<Refusal> refusal, Instant now) {
+            return new Step(
+                    new Closing(now, token, refusal),
+                    observation.cached() ? Optional.empty() : Optional.of(Request.CLOSE));
         }
     }
 
@@ -147,7 +150,7 @@ public sealed interface OriginGate {
                 return Step.still(new Closed(Optional.of(new Refusal(no.reason(), now))));
             }
             if (!observation.wanted() && observation.withoutUsers()) {
-                return new Step(new Closing(now, fresh, Optional.empty()), Optional.of(Request.CLOSE));
+                return Step.close(observation, fresh, Optional.empty(), now);
             }
             Optional<Instant> answered = opened.or(() -> observation
                     .answer()
@@ -163,8 +166,7 @@ public sealed interface OriginGate {
                                 .map(last ->
                                         last instanceof Answer.InDoubt doubt ? ", last answer: " + doubt.reason() : "")
                                 .orElse("");
-                return new Step(
-                        new Closing(now, fresh, Optional.of(new Refusal(reason, now))), Optional.of(Request.CLOSE));
+                return Step.close(observation, fresh, Optional.of(new Refusal(reason, now)), now);
             }
             return ClockSkewGuard.over(askedAt.plus(AGAIN_AFTER), AGAIN_AFTER, now)
                     ? new Step(new Opening(since, now, token, Optional.empty()), Optional.of(Request.OPEN))
@@ -182,8 +184,7 @@ public sealed interface OriginGate {
                         + ", but no quorum reached the origin from outside"
                         + " within "
                         + observation.proofMax().toMinutes() + " min";
-                return new Step(
-                        new Closing(now, fresh, Optional.of(new Refusal(reason, now))), Optional.of(Request.CLOSE));
+                return Step.close(observation, fresh, Optional.of(new Refusal(reason, now)), now);
             }
             return Step.still(new Opening(since, askedAt, token, Optional.of(answered)));
         }
@@ -208,9 +209,9 @@ public sealed interface OriginGate {
                 return Step.still(idleSince.isEmpty() ? this : new Open(provenAt, token, Optional.empty()));
             }
             Instant idle = ClockSkewGuard.happened(idleSince.orElse(now), now);
-            return now.isBefore(idle.plus(IDLE_MAX))
+            return now.isBefore(idle.plus(IDLE_MAX)) || observation.cached()
                     ? Step.still(new Open(provenAt, token, Optional.of(idle)))
-                    : new Step(new Closing(now, fresh, Optional.empty()), Optional.of(Request.CLOSE));
+                    : Step.close(observation, fresh, Optional.empty(), now);
         }
 
         @Override
@@ -220,7 +221,7 @@ public sealed interface OriginGate {
     }
 
     /**
-     * The gate was requested to close.
+     * The gate was requested to close, or will be when no answer with the origin is cached any more.
      *
      * @param refusal why it is closed again, when it never opened
      */
@@ -235,13 +236,13 @@ public sealed interface OriginGate {
                 return Step.still(new Closed(refusal));
             }
             return ClockSkewGuard.over(askedAt.plus(RETRY_AFTER), RETRY_AFTER, now) && observation.withoutUsers()
-                    ? new Step(new Closing(now, token, refusal), Optional.of(Request.CLOSE))
+                    ? Step.close(observation, token, refusal, now)
                     : Step.still(this);
         }
 
         @Override
         public String sentence() {
-            return refusal.map(last -> "the gate did not open: " + last.reason() + "; it was requested to close")
+            return refusal.map(last -> "the gate did not open: " + last.reason() + "; it will be closed")
                     .orElse("the gate is closing");
         }
     }

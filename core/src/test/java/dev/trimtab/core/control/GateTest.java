@@ -390,6 +390,7 @@ class GateTest {
 
         world.run(Duration.ofMinutes(14));
         assertThat(world.gate.isOpen()).isTrue();
+        assertThat(world.events).extracting(Event::sentence).doesNotContain("origin: the gate is closing");
         world.run(Duration.ofMinutes(12));
         assertThat(world.gate.isOpen()).isFalse();
     }
@@ -564,7 +565,8 @@ class GateTest {
         OriginGate.Observation probed = new OriginGate.Observation(
                 true,
                 false,
-                () -> true,
+                true,
+                false,
                 opened -> opened.equals(NOW.plusSeconds(4)),
                 OriginGate.PROOF_MAX,
                 Optional.of(new OriginGate.Answer.Accepted()));
@@ -667,7 +669,7 @@ class GateTest {
     private static OriginGate.Observation withEvidence(
             boolean wanted, boolean carries, boolean proven, OriginGate.@Nullable Answer answer) {
         return new OriginGate.Observation(
-                wanted, carries, () -> true, opened -> proven, OriginGate.PROOF_MAX, Optional.ofNullable(answer));
+                wanted, carries, !carries, false, opened -> proven, OriginGate.PROOF_MAX, Optional.ofNullable(answer));
     }
 
     static CdnSpecBuilder gatedOrigin() {
