@@ -383,7 +383,7 @@ record PartialMoves(Situation situation, RegionId region, Planner.Refused refuse
     }
 
     private static Guard certainlyBetterThan(Target from) {
-        Guard ready = to -> Guard.when(!to.returns().workedLongEnoughFor(from), to.returns()::untilWorkedLately);
+        Guard ready = to -> to.returns().tooEarlyFor(from);
         return ready.and(to -> Guard.when(
                 !to.returns().mayRelieve(from) || !TargetComparison.gains(from.verdict(), to.verdict()),
                 () -> TargetComparison.whyNoGain(from.verdict(), to.verdict())));

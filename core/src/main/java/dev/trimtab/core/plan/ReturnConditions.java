@@ -405,34 +405,50 @@ final class ReturnConditions {
                 || (target.slowEdge()
                         && from.verdict().slowOnly()
                         && usableForHoldDown(from)
-                        && !justReduced(from)
+                        && justReducedUntil(from).isEmpty()
                         && TargetComparison.gains(from.verdict(), verdict));
     }
 
     /** Whether it has completed its hold-down, or worked lately. One with a few errors does neither, so being usable for as long suffices. */
-    boolean workedLongEnoughFor(Target from) {
+    private boolean workedLongEnoughFor(Target from) {
         return pastHoldDown() || usableForHoldDown(from) || workedLately();
     }
 
+    /** Holds users of a target that fails partly until this one has {@link #workedLongEnoughFor} them. */
+    Optional<String> tooEarlyFor(Target from) {
+        return Guard.when(
+                !workedLongEnoughFor(from),
+                () -> target.reduced() && target.failsPartly() && longCleanAt().isEmpty()
+                        ? target + " has errors, too, and takes no users" + until(usableForHoldDownAt(from))
+                                + " (hold-down), unless it is healthy for " + WORSE_AFTER.toMinutes() + " min"
+                        : untilWorkedLately());
+    }
+
     private boolean usableForHoldDown(Target from) {
+        return situation.reached(usableForHoldDownAt(from));
+    }
+
+    private Instant usableForHoldDownAt(Target from) {
         Verdict verdict = target.verdict();
         boolean workedBeforeGap = target.remembered()
                 .slowness()
                 .filter(slow -> slow.beforeGapIn(verdict))
                 .isPresent();
-        return (target.slowWithoutErrors() || !justReduced(from))
-                && situation.reached(
-                        workedBeforeGap
-                                ? probedEnoughAfter(verdict.sameUseSince())
-                                : verdict.sameUseSince().plus(holdDown()));
+        Instant usable = workedBeforeGap
+                ? probedEnoughAfter(verdict.sameUseSince())
+                : verdict.sameUseSince().plus(holdDown());
+        return justReducedUntil(from)
+                .filter(end -> !target.slowWithoutErrors() && end.isAfter(usable))
+                .orElse(usable);
     }
 
-    /** Whether users left it within a hold-down, and the other target does not fail far more. */
-    private boolean justReduced(Target other) {
+    /** The end of one hold-down since users left it; empty if that has passed, or the other target fails far more. */
+    private Optional<Instant> justReducedUntil(Target other) {
         return target.state() instanceof TargetState.Eased eased
-                && !(target.ending() && clean())
-                && !TargetComparison.failsFarMore(other.verdict(), target.verdict())
-                && !situation.reached(eased.steppedAt().plus(holdDown()));
+                        && !(target.ending() && clean())
+                        && !TargetComparison.failsFarMore(other.verdict(), target.verdict())
+                ? situation.pending(eased.steppedAt().plus(holdDown()))
+                : Optional.empty();
     }
 
     private Duration holdDown() {

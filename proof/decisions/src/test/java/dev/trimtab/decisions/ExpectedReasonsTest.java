@@ -467,6 +467,21 @@ class ExpectedReasonsTest {
     }
 
     @Test
+    void a_partial_fault_says_until_when_it_waits_for_a_reduced_cdn() {
+        assertThat(reasons("""
+                settings default holdDown=7200 holdDownMax=7200 networks=5
+                edge a weight=50
+                edge b weight=50
+                2m fail a 17% *
+                15m fail a 4% *
+                20m fail b 18% *
+                seed 1
+                end 30m
+                """).toString())
+                .contains("a has errors, too, and takes no users until 2026-11-24T12:09:20Z (hold-down)");
+    }
+
+    @Test
     void a_partial_fault_says_until_when_it_waits_for_a_recovered_cdn() {
         assertThat(reasons("""
                 edge a weight=50
