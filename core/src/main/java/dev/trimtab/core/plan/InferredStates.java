@@ -1,7 +1,6 @@
 package dev.trimtab.core.plan;
 
 import dev.trimtab.core.name.Shares;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -35,7 +34,6 @@ public final class InferredStates {
         Situation situation = target.situation();
         StateWithRelapses known = target.remembered();
         Instant now = situation.now();
-        Duration holdDown = situation.failback().holdDown();
         int share = target.heldBp();
         if (!belowUsualShare(target)) {
             // Its return may have passed its own share. As one that is just back, it gets further users only in steps.
@@ -46,15 +44,13 @@ public final class InferredStates {
         if (share == 0 && !target.ending()) {
             // A CDN that has been healthy since the moment when users left counts as drained, not as failed.
             Instant left = now.minusMillis(1);
-            return known.with(new TargetState.Out(left, holdDown, Optional.empty()))
+            return known.with(new TargetState.Out(left, situation.failback().holdDown(), Optional.empty()))
                     .with(known.faults().failingAtLatest(left));
         }
         if (!target.ending() && shareExplained(target)) {
             return known.with(new TargetState.Returning(share, now, now));
         }
-        // No users have moved now, so no pause follows.
-        Instant left = now.minus(situation.failback().stepEvery());
-        return known.with(new TargetState.Eased(share, left, holdDown, Optional.empty()));
+        return known.with(TargetMemory.reducedWithoutMove(target));
     }
 
     /** Whether it has fewer users than its weight or its warm share would give it. A single answer names only the preferred CDN. */

@@ -20,7 +20,6 @@ import dev.trimtab.core.spec.ProbeKind;
 import dev.trimtab.core.spec.ProbeSpec;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.ZoneOffset;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -555,15 +554,17 @@ record Target(Situation situation, RegionId region, CdnId cdn) {
     }
 
     boolean lastDayBegun() {
-        return ending() && situation.reached(Situation.leavesAt(spec()).plus(Situation.ENDING_EARLY));
+        return ending() && situation.reached(lastDayBegins());
     }
 
     /** Whether the last day of its contract has ended. */
     boolean contractOver() {
-        return spec().endsOn()
-                .filter(day -> situation.reached(
-                        day.plusDays(1).atStartOfDay(ZoneOffset.UTC).toInstant()))
-                .isPresent();
+        return ending() && situation.reached(lastDayBegins().plus(Duration.ofDays(1)));
+    }
+
+    /** Only for a CDN with an end date. */
+    private Instant lastDayBegins() {
+        return Situation.leavesAt(spec()).plus(Situation.ENDING_EARLY);
     }
 
     /** Whether its contract ends later than that of another CDN, or never. */

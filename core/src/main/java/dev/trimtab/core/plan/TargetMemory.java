@@ -150,7 +150,9 @@ public final class TargetMemory {
     }
 
     /** No users have moved, so no pause follows. */
-    private TargetState reducedWithoutMove(Target target) {
+    static TargetState reducedWithoutMove(Target target) {
+        FailbackSpec failback = target.situation().failback();
+        Instant now = target.situation().now();
         Duration holdDown = target.remembered().relapses().holdDown(failback, now);
         return new TargetState.Eased(target.heldBp(), now.minus(failback.stepEvery()), holdDown, Optional.empty());
     }

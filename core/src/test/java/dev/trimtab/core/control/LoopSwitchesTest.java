@@ -10,17 +10,14 @@ import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.plan.TargetState;
 import dev.trimtab.core.port.PlanStore;
 import dev.trimtab.core.port.Priority;
-import dev.trimtab.core.records.Capabilities;
 import dev.trimtab.core.records.Proposal;
 import dev.trimtab.core.records.RecordSet;
 import dev.trimtab.core.spec.FailureClass;
-import dev.trimtab.core.spec.NameSpec.RecordType;
 import dev.trimtab.core.sync.SyncStatus;
 import dev.trimtab.fake.FakeDnsProvider;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
@@ -68,14 +65,7 @@ class LoopSwitchesTest {
 
     @Test
     void a_blocked_return_keeps_the_target_without_users() {
-        World one = new World(new Capabilities(
-                Capabilities.Weights.ONE_OF,
-                1,
-                Capabilities.CompareAndSet.VALUE,
-                true,
-                false,
-                Set.of(RecordType.CNAME, RecordType.ADDRESS),
-                Duration.ZERO));
+        World one = World.withOneAnswer();
         one.run(Duration.ofSeconds(10));
         one.fail(A, FailureClass.STATUS);
         one.run(Duration.ofSeconds(2));

@@ -17,19 +17,16 @@ import dev.trimtab.core.plan.TargetState;
 import dev.trimtab.core.plan.TargetStates;
 import dev.trimtab.core.port.PlanStore;
 import dev.trimtab.core.port.WriteLanes;
-import dev.trimtab.core.records.Capabilities;
 import dev.trimtab.core.records.Generation;
 import dev.trimtab.core.records.Publication;
 import dev.trimtab.core.safety.Decision;
 import dev.trimtab.core.spec.FailureClass;
-import dev.trimtab.core.spec.NameSpec.RecordType;
 import dev.trimtab.core.sync.SyncStatus;
 import dev.trimtab.fake.FakeDnsProvider;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
@@ -163,14 +160,7 @@ class SteeringLoopTroubleTest {
 
     @Test
     void a_provider_without_weights_moves_all_users_at_once() {
-        World one = new World(new Capabilities(
-                Capabilities.Weights.ONE_OF,
-                1,
-                Capabilities.CompareAndSet.VALUE,
-                true,
-                false,
-                Set.of(RecordType.CNAME, RecordType.ADDRESS),
-                Duration.ZERO));
+        World one = World.withOneAnswer();
         one.run(Duration.ofSeconds(10));
         assertThat(one.published()).isEqualTo(shares(10_000, 0));
 

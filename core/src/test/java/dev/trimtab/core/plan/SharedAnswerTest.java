@@ -39,6 +39,13 @@ class SharedAnswerTest {
     }
 
     @Test
+    void a_long_ttl_makes_them_wait_two_minutes_at_most() {
+        bench.name.ttl(Duration.ofHours(1));
+
+        assertThat(secondsOnDeadCdn(0.3)).isEqualTo(120);
+    }
+
+    @Test
     void they_wait_two_minutes_if_it_is_down_for_most() {
         assertThat(secondsOnDeadCdn(0.7)).isEqualTo(120);
     }
