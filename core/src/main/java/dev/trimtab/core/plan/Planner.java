@@ -195,6 +195,9 @@ public final class Planner {
         if (CAN_WAIT.contains(why) && removed.haveUsers() && removed.delay(why, goals.base(refused))) {
             return Optional.empty();
         }
+        if (why == Why.REBALANCE && removed.frozenInRemovedRegions()) {
+            return ofRemovedRegions(why, refused);
+        }
         Optional<Proposal> proposed = switch (why) {
             case FIRST -> first(refused);
             case FAILOVER, RELIEF -> leave(why, refused);
@@ -203,7 +206,9 @@ public final class Planner {
             case REBALANCE -> rebalancing(refused);
             case RETURN -> new ReturnSteps(situation, limits, goals, this::note).propose(refused);
         };
-        return split.isPresent() ? proposed.map(split.get()::fromPublishedShares) : proposed;
+        return split.isPresent()
+                ? proposed.map(split.get()::fromPublishedShares)
+                : proposed.or(() -> ofRemovedRegions(why, refused));
     }
 
     /** See {@link Goals#base}. */
@@ -224,27 +229,13 @@ public final class Planner {
         Optional<Proposal> moves = removed.haveUsers()
                 ? removed.leave(goals.base(refused))
                 : new Rebalancing(situation, limits, goals, this::note).propose(refused);
-        return moves.or(() -> split.isPresent() ? split.get().end(refused, this::note) : intoDefault(refused));
+        return moves.or(() -> split.flatMap(pinned -> pinned.end(refused, this::note)));
     }
 
-    /** Users of regions that are no longer planned separately get the shares of {@code default}, when these are known to work. */
-    private Optional<Proposal> intoDefault(Refused refused) {
-        if (situation.removedRegions().isEmpty() || !refused.equals(Refused.NOTHING)) {
-            return Optional.empty();
-        }
-        Plan plan = situation.published();
-        Optional<CdnId> doubtful = plan.in(RegionId.DEFAULT).bp().keySet().stream()
-                .filter(cdn -> situation.name().target(cdn).isEmpty()
-                        || !situation.verdict(RegionId.DEFAULT, cdn).state().usable())
-                .findFirst();
-        if (doubtful.isPresent()) {
-            note(
-                    RegionId.DEFAULT,
-                    "users of " + situation.removedRegions() + " keep their own shares until " + doubtful.get()
-                            + " is known to work");
-            return Optional.empty();
-        }
-        return Optional.of(new Proposal(Why.REBALANCE, Optional.of(plan), plan, false, Set.of()));
+    private Optional<Proposal> ofRemovedRegions(Why why, Refused refused) {
+        return refused.equals(Refused.NOTHING)
+                ? new RemovedRegions(situation, this::note).propose(why)
+                : Optional.empty();
     }
 
     // ---- the first plan

@@ -1,6 +1,7 @@
 package dev.trimtab.core.plan;
 
 import dev.trimtab.core.health.Verdict;
+import dev.trimtab.core.intervention.Intervention;
 import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.plan.Overflow.Recovered;
@@ -34,6 +35,13 @@ public record RemovedCdns(Situation situation, CapacityLimits limits, BiConsumer
 
     boolean haveUsers() {
         return situation.regions().stream().anyMatch(region -> !in(region).isEmpty());
+    }
+
+    /** Whether only removed regions have such users. A freeze of returns lets them leave, and new weights must not go along. */
+    boolean frozenInRemovedRegions() {
+        return situation.frozen(Intervention.Freeze.Scope.RETURNS)
+                && !haveUsers()
+                && situation.current().orElseThrow().hasRemovedTargets(situation.name());
     }
 
     /** Whether an operator drains a removed CDN that has users in this region. */

@@ -6,12 +6,15 @@ import static dev.trimtab.core.control.World.EU;
 import static dev.trimtab.core.control.World.WWW;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.trimtab.builder.Specs;
 import dev.trimtab.core.event.Event;
 import dev.trimtab.core.intervention.Intervention;
+import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.name.Shares;
 import dev.trimtab.core.spec.Automation;
 import dev.trimtab.core.spec.FailureClass;
+import dev.trimtab.core.spec.TargetSpec;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -21,6 +24,8 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A name had its own shares in Europe, all at A. A new configuration has only {@code default}, half at A and half at B. */
 class RemovedRegionTest {
@@ -91,6 +96,132 @@ class RemovedRegionTest {
         world.run(Duration.ofSeconds(30));
 
         assertThat(world.view().decision().holds()).isTrue();
+    }
+
+    @Test
+    void a_freeze_of_returns_does_not_keep_them_on_a_dead_cdn() {
+        onlyEuropeUsesA();
+        freezeReturns();
+        removeEurope();
+        assertThat(served(EU).of(A)).isEqualTo(Shares.WHOLE);
+
+        world.fail(A, FailureClass.STATUS);
+        world.run(Duration.ofSeconds(10));
+
+        assertThat(served(EU).of(A)).isZero();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void a_drain_or_pin_moves_them_in_mode_observe(boolean pin) {
+        onlyEuropeUsesA();
+        world.withNames(name -> name.automation(Automation.OBSERVE));
+        removeEurope();
+        assertThat(served(EU).of(A)).isEqualTo(Shares.WHOLE);
+
+        world.interventions().put(pin ? pin(Optional.empty(), B) : drain(A));
+        world.run(Duration.ofSeconds(10));
+
+        assertThat(served(EU).of(A)).isZero();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void they_wait_for_the_end_of_a_drain_or_pin_in_their_region(boolean pin) {
+        world.interventions().put(pin ? pin(Optional.of(EU), A) : drain(B, EU));
+        removeEurope();
+        assertThat(served(EU).of(B)).isZero();
+        assertThat(world.view().decision().because()).contains("keep their own shares, waiting for the end of");
+
+        world.interventions().end("c1", world.now);
+        world.run(Duration.ofSeconds(10));
+
+        assertThat(served(EU).of(B)).isEqualTo(5_000);
+    }
+
+    @Test
+    void they_wait_for_the_hold_down_of_their_region() {
+        onlyEuropeLeftA();
+
+        removeEurope();
+        assertThat(served(EU).of(A)).isZero();
+        assertThat(world.view().decision().because()).contains("(hold-down of edge-a)");
+
+        world.run(Duration.ofMinutes(2));
+        assertThat(served(EU).of(A)).isEqualTo(5_000);
+    }
+
+    @Test
+    void they_wait_for_the_verdicts_of_a_region_that_replaces_theirs() {
+        RegionId renamed = new RegionId("europe");
+        world.with(renamed, 3_000, List.of("par", "mad"));
+        world.silent.addAll(List.of("par", "mad"));
+        world.withNames(name -> name.regions(List.of(RegionId.DEFAULT, renamed)));
+        world.run(Duration.ofSeconds(30));
+        assertThat(served(EU).of(B)).isZero();
+
+        world.silent.clear();
+        world.run(Duration.ofSeconds(30));
+
+        assertThat(served(EU).of(B)).isEqualTo(5_000);
+    }
+
+    @Test
+    void they_leave_a_removed_cdn_during_a_freeze_without_new_weights() {
+        world.with(Specs.edge(World.C))
+                .withNames(name -> name.targets(List.of(target(A, 0, 100), target(B, 50, 0), target(World.C, 50, 0))));
+        world.run(Duration.ofMinutes(3));
+        freezeReturns();
+
+        world.withNames(name -> name.targets(List.of(target(B, 90, 0), target(World.C, 10, 0))));
+        removeEurope();
+
+        assertThat(served(EU)).isEqualTo(Shares.inProportion(Map.of(B, 1L, World.C, 1L)));
+    }
+
+    /** A has a short outage, during which a pin holds the users of {@code default}. */
+    private void onlyEuropeLeftA() {
+        world.withNames(name -> name.failback(Duration.ofMinutes(2), Duration.ofMinutes(4), Duration.ofSeconds(5)));
+        world.interventions()
+                .put(new Intervention.Pin(
+                        "c1", WWW, Optional.of(RegionId.DEFAULT), served(RegionId.DEFAULT), world.claim()));
+        world.fail(A, FailureClass.STATUS);
+        world.run(Duration.ofSeconds(10));
+        world.repair(A);
+        world.run(Duration.ofSeconds(10));
+        world.interventions().end("c1", world.now);
+    }
+
+    private void onlyEuropeUsesA() {
+        world.withNames(name -> name.targets(List.of(target(A, 0, 100), target(B, 100, 0))));
+        world.run(Duration.ofSeconds(30));
+    }
+
+    private static TargetSpec target(CdnId cdn, int byDefault, int inEurope) {
+        return new TargetSpec(
+                cdn,
+                Specs.target(cdn, 0, List.of()).answer(),
+                new TreeMap<>(Map.of(RegionId.DEFAULT, byDefault, EU, inEurope)),
+                "");
+    }
+
+    private void removeEurope() {
+        world.withNames(name -> name.regions(List.of(RegionId.DEFAULT)));
+        world.run(Duration.ofSeconds(30));
+    }
+
+    private void freezeReturns() {
+        world.interventions()
+                .put(new Intervention.Freeze("f1", Optional.empty(), Intervention.Freeze.Scope.RETURNS, world.claim()));
+    }
+
+    private Intervention pin(Optional<RegionId> region, CdnId cdn) {
+        return new Intervention.Pin("c1", WWW, region, Shares.inProportion(Map.of(cdn, 1L)), world.claim());
+    }
+
+    private Intervention drain(CdnId cdn, RegionId... regions) {
+        return new Intervention.Drain(
+                "c1", cdn, new TreeSet<>(List.of(WWW)), new TreeSet<>(List.of(regions)), world.claim());
     }
 
     private Shares served(RegionId region) {

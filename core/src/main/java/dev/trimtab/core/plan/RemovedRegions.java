@@ -1,0 +1,133 @@
+package dev.trimtab.core.plan;
+
+import static dev.trimtab.core.plan.PlanReasons.until;
+
+import dev.trimtab.core.name.CdnId;
+import dev.trimtab.core.name.RegionId;
+import dev.trimtab.core.name.Shares;
+import dev.trimtab.core.plan.Planner.Proposal;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.stream.Stream;
+
+/**
+ * The users of regions that are no longer planned separately. No new plan can contain such a region, so they get the shares of
+ * {@code default} with the name's next write. This class decides when they get a write of their own.
+ *
+ * @param notes told why they stay
+ */
+record RemovedRegions(Situation situation, BiConsumer<RegionId, String> notes) {
+
+    /** A proposal that changes no share of the other regions; empty if this reason does not ask for it, or these users wait. */
+    Optional<Proposal> propose(Why why) {
+        if (situation.removedRegions().isEmpty() || !askedFor(why)) {
+            return Optional.empty();
+        }
+        Optional<String> wait = untilTargetsWork(why)
+                .or(() -> gaining()
+                        .filter(any -> why == Why.REBALANCE)
+                        .flatMap(to -> untilCommandEnds(to).or(() -> untilReturn(to)).stream())
+                        .findFirst());
+        if (wait.isPresent()) {
+            notes.accept(
+                    RegionId.DEFAULT,
+                    "users of " + situation.removedRegions() + " keep their own shares, waiting" + wait.get());
+            return Optional.empty();
+        }
+        Plan plan = situation.published();
+        boolean begins = why == Why.REBALANCE
+                && gaining().anyMatch(to -> awayAfterFault(to).isPresent());
+        return Optional.of(new Proposal(why, Optional.of(plan), plan, begins, Set.of()));
+    }
+
+    private boolean askedFor(Why why) {
+        return switch (why) {
+            case FAILOVER ->
+                losing().filter(cdn -> situation.name().target(cdn).isPresent())
+                        .flatMap(this::successors)
+                        .anyMatch(Target::unhealthy);
+            case OPERATOR ->
+                losing().anyMatch(cdn -> situation.target(RegionId.DEFAULT, cdn).drained()
+                        || situation
+                                .pin(RegionId.DEFAULT)
+                                .filter(pin -> pin.shares().equals(next()))
+                                .isPresent());
+            case REBALANCE -> true;
+            case FIRST, RELIEF, RETURN -> false;
+        };
+    }
+
+    /** Users who must leave do not wait for the first verdicts of a new region. */
+    private Optional<String> untilTargetsWork(Why why) {
+        return next().bp().keySet().stream()
+                .filter(cdn -> situation.name().target(cdn).isEmpty()
+                        || successors(cdn)
+                                .anyMatch(to ->
+                                        why == Why.REBALANCE || to.region().equals(RegionId.DEFAULT)
+                                                ? !to.usable()
+                                                : to.verdict().state().fails()))
+                .findFirst()
+                .map(cdn -> " until " + cdn + " is known to work");
+    }
+
+    private Optional<String> untilCommandEnds(Target to) {
+        return to.drain()
+                .map(drain -> " for the end of drain " + drain.id())
+                .or(() -> situation.writablePin(to.region()).map(pin -> " for the end of pin " + pin.id()));
+    }
+
+    /** The region has no verdicts any more. If the hold-down had not begun, it counts from those that include its users now. */
+    private Optional<String> untilReturn(Target to) {
+        return awayAfterFault(to).flatMap(left -> {
+            Instant works = successors(to.cdn())
+                    .map(now -> now.verdict().sameUseSince())
+                    .reduce(left.leftAt(), (one, other) -> Collections.max(List.of(one, other)));
+            return situation
+                    .pending(left.returnsAt().orElse(works.plus(left.holdDown())))
+                    .map(end -> until(end) + " (hold-down of " + to + ")")
+                    .or(() -> to.returns().closed().map(what -> " " + what));
+        });
+    }
+
+    /** Empty if they are on a removed CDN, which no agent probes. */
+    private Optional<TargetState.Away> awayAfterFault(Target to) {
+        return to.state() instanceof TargetState.Away left
+                        && to.remembered().afterFault()
+                        && situation.removed(held(to.region())).isEmpty()
+                ? Optional.of(left)
+                : Optional.empty();
+    }
+
+    /** A CDN in the regions that may have these users now: {@code default}, and new ones. A renamed region is a new one. */
+    private Stream<Target> successors(CdnId cdn) {
+        Set<RegionId> published = situation.current().orElseThrow().shares().keySet();
+        return situation.regions().stream()
+                .filter(region -> region.equals(RegionId.DEFAULT) || !published.contains(region))
+                .map(region -> situation.target(region, cdn));
+    }
+
+    /** Targets in removed regions, so they have a state, but no verdict. */
+    private Stream<Target> gaining() {
+        return situation.removedRegions().stream()
+                .flatMap(situation::targets)
+                .filter(to -> next().of(to.cdn()) > to.heldBp());
+    }
+
+    private Stream<CdnId> losing() {
+        return situation.removedRegions().stream()
+                .map(this::held)
+                .flatMap(held -> held.bp().keySet().stream().filter(cdn -> next().of(cdn) < held.of(cdn)));
+    }
+
+    private Shares next() {
+        return held(RegionId.DEFAULT);
+    }
+
+    private Shares held(RegionId region) {
+        return situation.current().orElseThrow().in(region);
+    }
+}
