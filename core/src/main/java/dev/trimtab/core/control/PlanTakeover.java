@@ -1,6 +1,8 @@
 package dev.trimtab.core.control;
 
+import dev.trimtab.core.intervention.Intervention;
 import dev.trimtab.core.plan.Move;
+import dev.trimtab.core.plan.Situation;
 import dev.trimtab.core.records.Generation;
 import dev.trimtab.core.records.Publication;
 import dev.trimtab.core.records.Snapshot;
@@ -9,7 +11,7 @@ import dev.trimtab.core.sync.ProviderRecords;
 import dev.trimtab.core.sync.SyncStatus;
 import java.util.Optional;
 
-/** Replaces the published plan of a name when the providers hold a newer one. */
+/** Replaces or renews the published plan of a name because of what the providers hold: a newer plan, or another writer's records. */
 final class PlanTakeover {
     private PlanTakeover() {}
 
@@ -24,8 +26,12 @@ final class PlanTakeover {
                                 || status.generation().compareTo(plan) >= 0);
     }
 
-    /** The state after a decision that writes nothing. */
-    static NameState next(NameState state, StepInput input) {
+    /**
+     * The state after a decision that writes nothing.
+     *
+     * @param decided with only those drains and pins that no rule holds
+     */
+    static NameState next(NameState state, StepInput input, Situation decided) {
         Generation own = state.memory().generation();
         Generation known = input.fence().isPresent() ? state.inherited() : own;
         Optional<Snapshot> newer =
@@ -33,11 +39,40 @@ final class PlanTakeover {
         if (newer.isPresent()) {
             return takeOver(state, newer.get(), input);
         }
+        if (input.fence().isPresent() && commandAgainstOthers(state, input, decided)) {
+            Publication same = state.memory().publication().orElseThrow();
+            Publication commanded = new Publication(
+                    same.plan(), own.next(input.fence().get()), Move.OPERATOR, input.now(), same.lastAutomatic());
+            return state.with(state.memory().with(commanded, state.memory().targetStates()));
+        }
         // A provider waits until the plan has a generation of the present term.
         return input.fence()
                 .filter(fence -> input.records().ofEarlierTerm() && own.fence() < fence)
                 .map(fence -> state.renumbered(own.next(fence)))
                 .orElse(state);
+    }
+
+    /**
+     * Whether a new drain or pin finds its shares planned already, but users get another writer's records that were there before it. Only an
+     * operator's plan replaces these without a quorum, during a freeze, or after a repeated change.
+     */
+    private static boolean commandAgainstOthers(NameState state, StepInput input, Situation decided) {
+        Optional<Publication> published = state.memory().publication();
+        if (published.isEmpty()
+                || !decided.interventions().changeSharesOf(input.name().name())) {
+            return false;
+        }
+        return decided.interventions().active().stream()
+                .filter(one -> one.claim().since().isAfter(published.get().at())
+                        && !one.claim().since().isAfter(input.now())
+                        && !decided.asksForOtherShares(one))
+                .anyMatch(one -> input.records().statuses().values().stream()
+                        .flatMap(status -> status.others().stream())
+                        .filter(others -> !others.since().isAfter(one.claim().since()))
+                        .anyMatch(others -> others.shares()
+                                .map(served -> decided.asksForOtherShares(one, served))
+                                .orElse(one instanceof Intervention.Pin
+                                        && !decided.regionsOf(one).isEmpty())));
     }
 
     /**

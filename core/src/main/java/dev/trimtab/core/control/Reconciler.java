@@ -175,7 +175,7 @@ public final class Reconciler {
                 Optional.of(decision),
                 decision.keeps() || continues ? before.lastMove() : Optional.of(decision),
                 decision.keeps() && !asked.situation().targetStates().allIn() ? Optional.of(asked) : Optional.empty());
-        NameState next = decision.writes() ? after : PlanTakeover.next(after, input);
+        NameState next = decision.writes() ? after : PlanTakeover.next(after, input, outcome.situation());
         return new Result(
                 next,
                 decision,

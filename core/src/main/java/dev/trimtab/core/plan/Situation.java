@@ -471,7 +471,11 @@ public record Situation(
 
     /** Whether the published shares do not follow a drain or pin yet. */
     public boolean asksForOtherShares(Intervention one) {
-        return regionsOf(one).stream().map(current.orElseThrow()::in).anyMatch(held -> switch (one) {
+        return asksForOtherShares(one, current.orElseThrow());
+    }
+
+    public boolean asksForOtherShares(Intervention one, Plan served) {
+        return regionsOf(one).stream().map(served::in).anyMatch(held -> switch (one) {
             case Intervention.Drain drain -> held.of(drain.cdn()) > 0;
             case Intervention.Pin pin -> !pin.shares().equals(held);
             case Intervention.Freeze freeze -> false;

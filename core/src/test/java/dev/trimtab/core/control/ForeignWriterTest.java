@@ -86,6 +86,61 @@ class ForeignWriterTest {
     }
 
     @Test
+    void a_drain_whose_shares_are_planned_already_replaces_a_manual_change_without_a_quorum() {
+        world.fail(World.A, FailureClass.STATUS);
+        world.run(Duration.ofSeconds(10));
+        world.silent.addAll(List.of("ams", "fra", "iad"));
+        world.run(Duration.ofSeconds(30));
+        overwrite();
+        world.run(Synchronizer.REREAD_EVERY.plusSeconds(5));
+        int before = world.writes();
+
+        drain(World.A);
+        world.run(Duration.ofMinutes(2));
+
+        assertThat(world.published().of(World.A)).isZero();
+        assertThat(world.writes()).isEqualTo(before + 1);
+    }
+
+    @Test
+    void a_pin_of_the_planned_shares_restores_deleted_records_without_a_quorum() {
+        world.silent.addAll(List.of("ams", "fra", "iad"));
+        world.run(Duration.ofSeconds(30));
+        Shares planned = world.published();
+        world.provider.lose(World.WWW);
+        world.run(Synchronizer.REREAD_EVERY.plusSeconds(5));
+
+        world.interventions().put(new Intervention.Pin("p1", World.WWW, Optional.empty(), planned, world.claim()));
+        world.run(Duration.ofSeconds(10));
+
+        assertThat(world.provider.look(World.WWW).answers()).hasSize(2);
+    }
+
+    @Test
+    void a_drain_of_a_cdn_without_users_leaves_a_manual_change() {
+        reportOnly();
+        overwrite();
+        world.run(Synchronizer.REREAD_EVERY.plusSeconds(5));
+
+        drain(World.ORIGIN);
+        world.run(Duration.ofMinutes(2));
+
+        assertThat(world.provider.look(World.WWW).answers()).hasSize(1);
+    }
+
+    @Test
+    void a_manual_change_after_such_a_drain_stays() {
+        reportOnly();
+        drain(World.ORIGIN);
+        world.run(Duration.ofSeconds(5));
+
+        overwrite(List.of(answer(World.ORIGIN, "origin.example.net", 10_000)));
+        world.run(Synchronizer.REREAD_EVERY.multipliedBy(2));
+
+        assertThat(world.published().of(World.ORIGIN)).isEqualTo(Shares.WHOLE);
+    }
+
+    @Test
     void a_manual_change_is_corrected_while_all_targets_fail() {
         List.of(World.A, World.B, World.ORIGIN).forEach(cdn -> world.fail(cdn, FailureClass.STATUS));
         world.run(Duration.ofSeconds(10));
@@ -584,6 +639,12 @@ class ForeignWriterTest {
                 Shares.inProportion(Map.of(World.B, 1L)),
                 new Intervention.Claim(
                         "operator", "maintenance", world.now, world.now.plus(Duration.ofHours(2)), new TreeSet<>()));
+    }
+
+    private void drain(CdnId cdn) {
+        world.interventions()
+                .put(new Intervention.Drain(
+                        "d1", cdn, new TreeSet<>(List.of(World.WWW)), new TreeSet<>(), world.claim()));
     }
 
     private void reportOnly() {
