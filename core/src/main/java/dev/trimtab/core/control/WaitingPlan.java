@@ -110,7 +110,9 @@ final class WaitingPlan {
         }
         Collection<SyncStatus> statuses = input.records().statuses().values();
         for (SyncStatus status : statuses) {
-            if (!lacks(status, memory.generation()) && !queued(status, state, input)) {
+            if (!lacks(status, memory.generation())
+                    && !queued(status, state, input)
+                    && !neverReached(status, state, input)) {
                 return Optional.empty();
             }
         }
@@ -125,6 +127,20 @@ final class WaitingPlan {
                 ? status.state() == SyncStatus.State.BLOCKED
                 : status.state() == SyncStatus.State.OUT_OF_SYNC
                         && status.generation().compareTo(plan) < 0;
+    }
+
+    /**
+     * Whether this leader has neither read nor written a provider's records. They cannot have a plan of this term then. It counts only
+     * if another provider holds the last plan of earlier leaders, because a withdrawal must not go back behind that.
+     */
+    private static boolean neverReached(SyncStatus status, NameState state, StepInput input) {
+        return status.held().isEmpty()
+                && status.state() == SyncStatus.State.OUT_OF_SYNC
+                && status.sent().times() == 0
+                && input.fence().equals(Optional.of(state.memory().generation().fence()))
+                && input.records().statuses().values().stream()
+                        .anyMatch(other ->
+                                other.held().isPresent() && other.generation().compareTo(state.inherited()) >= 0);
     }
 
     /**

@@ -447,21 +447,63 @@ class UndeliveredPlanTest {
         FakeDnsProvider ours = new FakeDnsProvider(World.DNS, FakeDnsProvider.EXACT);
         FakeDnsProvider other = new FakeDnsProvider(new ProviderId("other"), FakeDnsProvider.EXACT);
         other.putForeign(WWW, "CNAME elsewhere.example.net");
-        World two =
-                new World(new TreeMap<>(Map.of(ours.id(), ours, other.id(), other)), (server, name, type, timeout) -> {
-                    throw new IllegalStateException("the fakes have no servers");
-                });
+
+        failsWhileWritesAreRefused(at(ours, other), ours);
+
+        assertThat(ours.applied()).extracting(set -> set.shares().of(A)).containsOnly(5_000);
+    }
+
+    @Test
+    void a_provider_that_is_unreachable_since_a_restart_does_not_keep_an_outdated_failover() {
+        FakeDnsProvider ours = new FakeDnsProvider(World.DNS, FakeDnsProvider.EXACT);
+        FakeDnsProvider other = new FakeDnsProvider(new ProviderId("other"), FakeDnsProvider.EXACT);
+        World two = at(ours, other);
+        other.condition(Condition.UNREACHABLE);
+        two.restart();
+        two.run(Duration.ofSeconds(30));
+
+        failsWhileWritesAreRefused(two, ours);
+
+        assertThat(ours.applied()).extracting(set -> set.shares().of(A)).containsOnly(5_000);
+    }
+
+    @Test
+    void a_withdrawal_does_not_undo_a_plan_that_only_an_unreachable_provider_holds() {
+        FakeDnsProvider behind = new FakeDnsProvider(World.DNS, FakeDnsProvider.EXACT);
+        FakeDnsProvider other = new FakeDnsProvider(new ProviderId("other"), FakeDnsProvider.EXACT);
+        World two = at(behind, other)
+                .withNames(name -> name.failback(Duration.ofHours(1), Duration.ofHours(1), Duration.ofMinutes(5)));
+        behind.condition(Condition.READ_ONLY);
+        two.fail(A, FailureClass.STATUS);
         two.run(Duration.ofSeconds(10));
-        ours.condition(Condition.READ_ONLY);
+        two.repair(A);
+        other.condition(Condition.UNREACHABLE);
+        two.restart();
+        two.run(Duration.ofMinutes(2));
+
+        other.condition(Condition.WELL);
+        behind.condition(Condition.WELL);
+        two.run(Duration.ofMinutes(1));
+
+        assertThat(other.applied().getLast().shares().of(A)).isZero();
+    }
+
+    private static World at(FakeDnsProvider one, FakeDnsProvider other) {
+        return new World(new TreeMap<>(Map.of(one.id(), one, other.id(), other)), (server, name, type, timeout) -> {
+                    throw new IllegalStateException("the fakes have no servers");
+                })
+                .run(Duration.ofSeconds(10));
+    }
+
+    private static void failsWhileWritesAreRefused(World two, FakeDnsProvider refusing) {
+        refusing.condition(Condition.READ_ONLY);
         two.fail(A, FailureClass.STATUS);
         two.run(Duration.ofSeconds(5));
 
         two.repair(A);
         two.run(Duration.ofSeconds(10));
-        ours.condition(Condition.WELL);
+        refusing.condition(Condition.WELL);
         two.run(Duration.ofSeconds(35));
-
-        assertThat(ours.applied()).extracting(set -> set.shares().of(A)).containsOnly(5_000);
     }
 
     @Test
