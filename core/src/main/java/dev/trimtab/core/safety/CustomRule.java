@@ -117,8 +117,16 @@ final class CustomRule {
 
     /** Whether the condition is true now, no matter for how long. */
     boolean satisfied(SafetyReview.Input input, RegionId region) {
-        return value(input, input.wanted(), region) instanceof Facts.Value.Known(long number)
-                && within(number, spec.limit());
+        return enoughEdgesWork(input, region)
+                || (value(input, input.wanted(), region) instanceof Facts.Value.Known(long number)
+                        && within(number, spec.limit()));
+    }
+
+    /** Edges count here without a share, too. Otherwise the time would begin again while a failover to them waits for something else. */
+    private boolean enoughEdgesWork(SafetyReview.Input input, RegionId region) {
+        return spec.fact() == Fact.EDGES_LIVE
+                && spec.bound() == SafetyRuleSpec.Bound.AT_LEAST
+                && TargetRules.usableEdges(input, region).count() >= spec.limit();
     }
 
     /** Since when a condition that is true now has been true. */

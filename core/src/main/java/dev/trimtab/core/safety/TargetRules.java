@@ -21,6 +21,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Safety rules about the targets that get users. They apply to every change. */
 public final class TargetRules {
@@ -272,11 +273,16 @@ public final class TargetRules {
 
     /** How many usable edges have share in a region. */
     static long liveEdges(SafetyReview.Input input, RegionId region, Plan plan) {
-        return input.targets(CdnKind.EDGE)
+        return usableEdges(input, region)
                 .filter(cdn -> plan.in(region).of(cdn) > 0)
-                .flatMap(cdn -> input.verdict(region, cdn).stream())
-                .filter(verdict -> verdict.state().usable())
                 .count();
+    }
+
+    static Stream<CdnId> usableEdges(SafetyReview.Input input, RegionId region) {
+        return input.targets(CdnKind.EDGE)
+                .filter(cdn -> input.verdict(region, cdn)
+                        .filter(verdict -> verdict.state().usable())
+                        .isPresent());
     }
 
     private static RuleResult originLoad(SafetyReview.Input input) {

@@ -129,6 +129,29 @@ class DoubtAndOperatorTest {
     }
 
     @Test
+    void the_time_of_a_rule_runs_while_a_failover_waits_for_a_cdn_that_has_just_recovered() {
+        world.withNames(name -> name.ttl(Duration.ofSeconds(30))
+                .failback(Duration.ofMinutes(20), Duration.ofHours(1), Duration.ofMinutes(5)));
+        world.configure(List.of(new SafetyRuleSpec(
+                "one-edge",
+                Fact.EDGES_LIVE,
+                Optional.empty(),
+                SafetyRuleSpec.Bound.AT_LEAST,
+                1,
+                Duration.ofMinutes(1))));
+        world.run(Duration.ofMinutes(3));
+        world.fail(B, FailureClass.STATUS);
+        world.run(Duration.ofSeconds(10)).repair(B);
+        world.run(Duration.ofSeconds(10));
+        assertThat(world.published().of(B)).isZero();
+
+        world.fail(A, FailureClass.STATUS);
+        world.run(Duration.ofSeconds(35));
+
+        assertThat(world.published().of(B)).isEqualTo(10_000);
+    }
+
+    @Test
     void a_rule_on_an_unknown_load_keeps_users_off_the_origin_and_stops_no_other_move() {
         SafetyRuleSpec load = new SafetyRuleSpec(
                 "load", Fact.ORIGIN_RPS, Optional.empty(), SafetyRuleSpec.Bound.AT_MOST, 1_000, Duration.ZERO);
