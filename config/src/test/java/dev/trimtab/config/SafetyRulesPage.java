@@ -49,8 +49,8 @@ final class SafetyRulesPage {
               - { id: see-well, fact: networks.reporting, atLeast: 3, for: 5m }
             ```
 
-            A rule has one fact and one limit. With `for: 5m`, automation may act only after the condition has been true for five
-            minutes. Your rules apply to every name, come after the built-in rules, and are overridden by their `id`.
+            A rule has one fact and one limit. With `for: 5m`, automation waits until the condition has been true for five
+            minutes since the controller started. Your rules apply to every name, after the built-in ones. Override them by `id`.
 
             - While the value of a fact is unknown, the rule stops automation and says why. An operator's own move may continue.
             - While the load of an origin is unknown (`origin.rps`, `origin.projectedRps`, `origin.projectedShare`), the rule stops
