@@ -30,7 +30,8 @@ record RemovedRegions(Situation situation, BiConsumer<RegionId, String> notes) {
         Optional<String> wait = untilTargetsWork(why)
                 .or(() -> gaining()
                         .filter(any -> why == Why.REBALANCE)
-                        .flatMap(to -> untilCommandEnds(to).or(() -> untilReturn(to)).stream())
+                        .flatMap(to ->
+                                untilFit(to.cdn()).or(() -> untilCommandEnds(to)).or(() -> untilReturn(to)).stream())
                         .findFirst());
         if (wait.isPresent()) {
             notes.accept(
@@ -49,7 +50,7 @@ record RemovedRegions(Situation situation, BiConsumer<RegionId, String> notes) {
             case FAILOVER ->
                 losing().filter(cdn -> situation.name().target(cdn).isPresent())
                         .flatMap(this::successors)
-                        .anyMatch(Target::unhealthy);
+                        .anyMatch(from -> from.unhealthy() || (from.sorryPage() && servedByAll()));
             case OPERATOR ->
                 losing().anyMatch(cdn -> situation.target(RegionId.DEFAULT, cdn).drained()
                         || situation
@@ -72,6 +73,25 @@ record RemovedRegions(Situation situation, BiConsumer<RegionId, String> notes) {
                                                 : to.verdict().state().fails()))
                 .findFirst()
                 .map(cdn -> " until " + cdn + " is known to work");
+    }
+
+    /** Whether no target that gains users is down for some of them. */
+    private boolean servedByAll() {
+        return gaining()
+                .flatMap(to -> successors(to.cdn()))
+                .allMatch(to -> to.regionalOutage().isEmpty());
+    }
+
+    /** The safety rules see no move in this proposal, because all loads are calculated as if it had been written. */
+    private Optional<String> untilFit(CdnId cdn) {
+        Guard fit = to -> Guard.when(
+                        to.failsPartly() || to.regionalOutage().isPresent(),
+                        () -> " until " + to + " works for all users (" + to.healthInNumbers() + ")")
+                .or(() -> to.barred().map(why -> " for " + to + ": " + why))
+                .or(() -> Guard.when(
+                        !situation.limits().of(to).stream().allMatch(limit -> limit.allows(situation.published())),
+                        () -> " until " + to + " has room for them"));
+        return fit.reasonsAgainst(successors(cdn));
     }
 
     private Optional<String> untilCommandEnds(Target to) {

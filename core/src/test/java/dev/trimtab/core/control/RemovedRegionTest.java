@@ -13,6 +13,7 @@ import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.name.Shares;
 import dev.trimtab.core.spec.Automation;
+import dev.trimtab.core.spec.CdnKind;
 import dev.trimtab.core.spec.FailureClass;
 import dev.trimtab.core.spec.TargetSpec;
 import java.time.Duration;
@@ -88,11 +89,7 @@ class RemovedRegionTest {
     @Test
     void a_pin_that_a_rule_holds_is_reported_meanwhile() {
         world.configure(Automation.OBSERVE);
-        Intervention.Claim claim = new Intervention.Claim(
-                "operator", "exercise", world.now, world.now.plus(Duration.ofHours(1)), new TreeSet<>());
-        world.interventions()
-                .put(new Intervention.Pin(
-                        "p1", WWW, Optional.empty(), Shares.inProportion(Map.of(World.ORIGIN, 1L)), claim));
+        world.interventions().put(pin(Optional.empty(), World.ORIGIN));
         world.run(Duration.ofSeconds(30));
 
         assertThat(world.view().decision().holds()).isTrue();
@@ -149,6 +146,39 @@ class RemovedRegionTest {
 
         world.run(Duration.ofMinutes(2));
         assertThat(served(EU).of(A)).isEqualTo(5_000);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void they_do_not_go_to_a_cdn_that_is_too_small_or_has_errors(boolean errors) {
+        onlyEuropeUsesA();
+        world.withNames(name -> name.automation(Automation.OBSERVE));
+        // A is no better, so no other move takes them along.
+        if (errors) {
+            List.of(A, B).forEach(cdn -> world.failsEvery.put(cdn, 5));
+        } else {
+            world.with(Specs.edge(A).maxShareBp(0)).with(Specs.edge(B).maxShareBp(8_000));
+        }
+        world.run(Duration.ofMinutes(2));
+
+        removeEurope();
+
+        assertThat(world.view().decision().because()).contains("keep their own shares, waiting until edge-b");
+    }
+
+    @Test
+    void they_leave_a_sorry_page_during_a_freeze_of_returns() {
+        CdnId sorry = new CdnId("sorry");
+        world.with(Specs.cdn(sorry, CdnKind.STATIC)).withNames(name -> name.target(sorry, 0));
+        world.interventions().put(pin(Optional.of(EU), sorry, "live-edge"));
+        freezeReturns();
+        world.run(Duration.ofSeconds(10));
+        assertThat(served(EU).of(sorry)).isEqualTo(Shares.WHOLE);
+
+        world.interventions().end("c1", world.now);
+        removeEurope();
+
+        assertThat(served(EU).of(sorry)).isZero();
     }
 
     @Test
@@ -215,8 +245,14 @@ class RemovedRegionTest {
                 .put(new Intervention.Freeze("f1", Optional.empty(), Intervention.Freeze.Scope.RETURNS, world.claim()));
     }
 
-    private Intervention pin(Optional<RegionId> region, CdnId cdn) {
-        return new Intervention.Pin("c1", WWW, region, Shares.inProportion(Map.of(cdn, 1L)), world.claim());
+    private Intervention pin(Optional<RegionId> region, CdnId cdn, String... overridden) {
+        Intervention.Claim claim = new Intervention.Claim(
+                "operator",
+                "exercise",
+                world.now,
+                world.now.plus(Duration.ofHours(1)),
+                new TreeSet<>(List.of(overridden)));
+        return new Intervention.Pin("c1", WWW, region, Shares.inProportion(Map.of(cdn, 1L)), claim);
     }
 
     private Intervention drain(CdnId cdn, RegionId... regions) {
