@@ -52,12 +52,12 @@ final class SafetyRulesPage {
             A rule has one fact and one limit. With `for: 5m`, automation waits until the condition has been true for five
             minutes since the controller started. Your rules apply to every name, after the built-in ones. Override them by `id`.
 
-            - While the value of a fact is unknown, the rule stops automation and says why. An operator's own move may continue.
+            - While a fact is unknown, the rule stops automation and says why. An operator's own move may continue.
             - While the load of an origin is unknown (`origin.rps`, `origin.projectedRps`, `origin.projectedShare`), the rule stops
               returns. If the cause is a [signal](../regions-origin-standby.md#signals) without a value, all failovers continue. If the configuration
               lacks the signal or `cache`, the rule also stops failovers to an origin, and `trimtab validate` warns.
             - Each region that changes is judged alone. A rule refuses a whole move; its users go to the next target, if any. `atMost` on `share.of`, `origin.share` or `origin.projectedShare` shortens failovers, diverted drains, returns and overload relief.
-            - A share or projected load past its limit may stay or improve.
+            - A share or projected load may always stay or improve. `origin.rps` lets users leave the origin.
 
             | fact | unit | is |
             | --- | --- | --- |

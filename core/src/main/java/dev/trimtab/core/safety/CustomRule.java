@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A safety rule from the configuration. It judges each region whose shares change.
@@ -20,6 +21,8 @@ import java.util.List;
  * has no value. The origin's capacity applies in any case.
  */
 final class CustomRule {
+    private static final String NO_WORSE = "; this change does not make it worse";
+
     private final SafetyRuleSpec spec;
     private final SafetyRule rule;
 
@@ -88,9 +91,7 @@ final class CustomRule {
         String numbers = spec.subject() + " is " + spec.shown(number) + ", required "
                 + spec.bound().word() + " " + spec.shown(spec.limit());
         if (!within(number, spec.limit())) {
-            return noWorse(input, region, number)
-                    ? rule.allows(numbers + "; this change does not make it worse")
-                    : rule.holds(numbers);
+            return noWorse(input, region, number) ? rule.allows(numbers + NO_WORSE) : rule.holds(numbers);
         }
         if (spec.lasting().isZero() || input.move() == Move.OPERATOR) {
             return rule.allows(numbers);
@@ -99,8 +100,11 @@ final class CustomRule {
         Duration trueFor = Duration.between(since, input.at());
         String lasting = numbers + ", true for " + trueFor.toSeconds() + " s of the required "
                 + spec.lasting().toSeconds() + " s";
-        return trueFor.compareTo(spec.lasting()) >= 0
-                ? rule.allows(lasting)
+        if (trueFor.compareTo(spec.lasting()) >= 0) {
+            return rule.allows(lasting);
+        }
+        return noWorse(input, region, number)
+                ? rule.allows(lasting + NO_WORSE)
                 : rule.holds(
                         lasting,
                         "the condition staying true until "
@@ -109,17 +113,38 @@ final class CustomRule {
 
     /** A share or load that is past the limit already, as after an override, could not return in steps otherwise. */
     private boolean noWorse(SafetyReview.Input input, RegionId region, long number) {
+        if (spec.fact() == Fact.ORIGIN_RPS) {
+            return spec.bound() == SafetyRuleSpec.Bound.AT_MOST && relievesOrigin(input, region);
+        }
         return spec.fact().changesInSteps()
                 && input.current().isPresent()
                 && value(input, input.current().get(), region) instanceof Facts.Value.Known(long before)
                 && within(number, before);
     }
 
-    /** Whether the condition is true now, no matter for how long. */
+    /** A measured load says nothing about a plan. It falls if users leave the origin, and not for a cache that misses more. */
+    private static boolean relievesOrigin(SafetyReview.Input input, RegionId region) {
+        return input.current()
+                .filter(before -> change(Fact.ORIGIN_SHARE, input, before, region) < 0
+                        && change(Fact.ORIGIN_PROJECTED_SHARE, input, before, region) <= 0)
+                .isPresent();
+    }
+
+    /** By how much the wanted plan raises a fact; 0 if that is unknown. */
+    private static long change(Fact fact, SafetyReview.Input input, Plan before, RegionId region) {
+        return new Facts(input, before, region).of(fact, Optional.empty()) instanceof Facts.Value.Known(long from)
+                        && new Facts(input, input.wanted(), region).of(fact, Optional.empty())
+                                instanceof Facts.Value.Known(long to)
+                ? to - from
+                : 0;
+    }
+
+    /** Whether the condition is true now, no matter for how long. A gap in a signal holds no failover, so it must not do so afterwards. */
     boolean satisfied(SafetyReview.Input input, RegionId region) {
         return enoughEdgesWork(input, region)
                 || (value(input, input.wanted(), region) instanceof Facts.Value.Known(long number)
-                        && within(number, spec.limit()));
+                        ? within(number, spec.limit())
+                        : lacksSignal(input));
     }
 
     /** Edges count here without a share, too. Otherwise the time would begin again while a failover to them waits for something else. */

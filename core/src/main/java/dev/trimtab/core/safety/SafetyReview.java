@@ -230,8 +230,8 @@ public final class SafetyReview {
     }
 
     /**
-     * Since when the condition of each custom rule with a required time is true. Rules whose condition is false or
-     * unknown are left out, so their time starts again.
+     * Since when the condition of each custom rule with a required time is true. Rules whose condition is not
+     * {@link CustomRule#satisfied} are left out, so their time starts again.
      */
     public static SortedMap<Condition, Instant> satisfied(Input input) {
         TreeMap<Condition, Instant> since = new TreeMap<>();

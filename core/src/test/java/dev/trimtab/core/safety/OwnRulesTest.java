@@ -180,6 +180,48 @@ class OwnRulesTest {
     }
 
     @Test
+    void a_limit_on_the_requests_of_the_origin_lets_users_leave_it() {
+        RuleBench bench = bench();
+        bench.own.add(rule(Fact.ORIGIN_RPS, Bound.AT_MOST, 400));
+        bench.current = Optional.of(plan(0, 8_000, 2_000));
+        assertThat(bench.heldBy()).isEmpty();
+
+        bench.wanted = plan(0, 7_000, 3_000);
+        assertThat(bench.heldBy()).contains("mine");
+    }
+
+    @Test
+    void a_limit_on_the_requests_of_the_origin_holds_a_move_that_causes_more_misses_than_it_saves() {
+        RuleBench bench = bench();
+        bench.own.add(rule(Fact.ORIGIN_RPS, Bound.AT_MOST, 400));
+        bench.signals = new LoadSignals(1, new TreeMap<>(Map.of(A, 0.9, B, 0.7)), bench.signals.originRps());
+        bench.current = Optional.of(plan(8_900, 0, 1_100));
+
+        assertThat(bench.heldBy()).contains("mine");
+    }
+
+    @Test
+    void a_share_improves_without_waiting_for_the_time_of_its_rule() {
+        RuleBench bench = bench();
+        bench.own.add(
+                new SafetyRuleSpec("mine", Fact.SHARE_OF, Optional.of(A), Bound.AT_MOST, 4_000, Duration.ofMinutes(5)));
+
+        assertThat(bench.heldBy()).isEmpty();
+    }
+
+    @Test
+    void a_gap_in_a_signal_does_not_restart_the_time_of_a_rule() {
+        RuleBench bench = new RuleBench();
+        bench.cdn(Specs.origin(ORIGIN).maxShareBp(2_000).signals(Measure.REQUESTS));
+        bench.signals = LoadSignals.from(bench.cdns.values(), signal -> new Reading.Unknown("no answer"));
+        bench.own.add(new SafetyRuleSpec(
+                "mine", Fact.ORIGIN_RPS, Optional.empty(), Bound.AT_MOST, 500, Duration.ofMinutes(5)));
+        bench.satisfiedSince.put(new SafetyContext.Condition("mine", RegionId.DEFAULT), NOW.minusSeconds(600));
+
+        assertThat(SafetyReview.satisfied(bench.input())).isEqualTo(bench.satisfiedSince);
+    }
+
+    @Test
     void the_time_of_a_rule_runs_in_each_region() {
         RuleBench bench = bench();
         bench.own.add(new SafetyRuleSpec(
