@@ -28,11 +28,7 @@ record RemovedRegions(Situation situation, BiConsumer<RegionId, String> notes) {
             return Optional.empty();
         }
         Optional<String> wait = untilTargetsWork(why)
-                .or(() -> gaining()
-                        .filter(any -> why == Why.REBALANCE)
-                        .flatMap(to ->
-                                untilFit(to.cdn()).or(() -> untilCommandEnds(to)).or(() -> untilReturn(to)).stream())
-                        .findFirst());
+                .or(() -> gaining().flatMap(to -> waitFor(to).stream()).findFirst());
         if (wait.isPresent()) {
             notes.accept(
                     RegionId.DEFAULT,
@@ -40,26 +36,49 @@ record RemovedRegions(Situation situation, BiConsumer<RegionId, String> notes) {
             return Optional.empty();
         }
         Plan plan = situation.published();
-        boolean begins = why == Why.REBALANCE
-                && gaining().anyMatch(to -> awayAfterFault(to).isPresent());
+        boolean begins =
+                canWait() && gaining().anyMatch(to -> awayAfterFault(to).isPresent());
         return Optional.of(new Proposal(why, Optional.of(plan), plan, begins, Set.of()));
     }
 
     private boolean askedFor(Why why) {
         return switch (why) {
-            case FAILOVER ->
-                losing().filter(cdn -> situation.name().target(cdn).isPresent())
-                        .flatMap(this::successors)
-                        .anyMatch(from -> from.unhealthy() || (from.sorryPage() && servedByAll()));
-            case OPERATOR ->
-                losing().anyMatch(cdn -> situation.target(RegionId.DEFAULT, cdn).drained()
-                        || situation
-                                .pin(RegionId.DEFAULT)
-                                .filter(pin -> pin.shares().equals(next()))
-                                .isPresent());
+            case FAILOVER -> onDeadTarget() || losing().anyMatch(from -> configured(from) && from.sorryPage());
+            case OPERATOR -> losing().anyMatch(this::commandedOff);
             case REBALANCE -> true;
             case FIRST, RELIEF, RETURN -> false;
         };
+    }
+
+    private boolean onDeadTarget() {
+        return losing().filter(this::configured)
+                .flatMap(from -> successors(from.cdn()))
+                .anyMatch(Target::unhealthy);
+    }
+
+    private boolean commandedOff(Target from) {
+        return from.drained()
+                || situation
+                        .pin(from.region())
+                        .filter(pin -> pin.shares().equals(next()))
+                        .isPresent();
+    }
+
+    /** Whether nothing is wrong with the targets that they would leave. */
+    private boolean canWait() {
+        return losing().allMatch(from -> configured(from)
+                && !from.sorryPage()
+                && !commandedOff(from)
+                && from.barred().isEmpty()
+                && successors(from.cdn()).noneMatch(now -> now.unhealthy() || now.failsPartly()));
+    }
+
+    /** The safety rules see no move in this proposal, because all loads are calculated as if it had been written. */
+    private Optional<String> waitFor(Target to) {
+        return untilCommandEnds(to)
+                .or(() -> untilRoom(to))
+                .or(() -> untilErrorsEnd(to).filter(any -> !onDeadTarget()))
+                .or(() -> untilReturn(to).filter(any -> canWait()));
     }
 
     /** Users who must leave do not wait for the first verdicts of a new region. */
@@ -75,29 +94,29 @@ record RemovedRegions(Situation situation, BiConsumer<RegionId, String> notes) {
                 .map(cdn -> " until " + cdn + " is known to work");
     }
 
-    /** Whether no target that gains users is down for some of them. */
-    private boolean servedByAll() {
-        return gaining()
-                .flatMap(to -> successors(to.cdn()))
-                .allMatch(to -> to.regionalOutage().isEmpty());
-    }
-
-    /** The safety rules see no move in this proposal, because all loads are calculated as if it had been written. */
-    private Optional<String> untilFit(CdnId cdn) {
-        Guard fit = to -> Guard.when(
-                        to.failsPartly() || to.regionalOutage().isPresent(),
-                        () -> " until " + to + " works for all users (" + to.healthInNumbers() + ")")
-                .or(() -> to.barred().map(why -> " for " + to + ": " + why))
-                .or(() -> Guard.when(
-                        !situation.limits().of(to).stream().allMatch(limit -> limit.allows(situation.published())),
-                        () -> " until " + to + " has room for them"));
-        return fit.reasonsAgainst(successors(cdn));
-    }
-
     private Optional<String> untilCommandEnds(Target to) {
         return to.drain()
                 .map(drain -> " for the end of drain " + drain.id())
-                .or(() -> situation.writablePin(to.region()).map(pin -> " for the end of pin " + pin.id()));
+                .or(() -> situation
+                        .writablePin(to.region())
+                        .filter(pin -> !pin.shares().equals(next()))
+                        .map(pin -> " for the end of pin " + pin.id()));
+    }
+
+    private Optional<String> untilRoom(Target to) {
+        boolean fits = successors(to.cdn())
+                .flatMap(now -> situation.limits().of(now).stream())
+                .allMatch(limit -> limit.allows(situation.published()));
+        return to.barred()
+                .map(why -> " for " + to + ": " + why)
+                .or(() -> Guard.when(!fits, () -> " until " + to + " has room for them"));
+    }
+
+    private Optional<String> untilErrorsEnd(Target to) {
+        return successors(to.cdn())
+                .filter(now -> now.failsPartly() || now.regionalOutage().isPresent())
+                .findFirst()
+                .map(now -> " until " + now + " works for all users (" + now.healthInNumbers() + ")");
     }
 
     /** The region has no verdicts any more. If the hold-down had not begun, it counts from those that include its users now. */
@@ -113,11 +132,8 @@ record RemovedRegions(Situation situation, BiConsumer<RegionId, String> notes) {
         });
     }
 
-    /** Empty if they are on a removed CDN, which no agent probes. */
     private Optional<TargetState.Away> awayAfterFault(Target to) {
-        return to.state() instanceof TargetState.Away left
-                        && to.remembered().afterFault()
-                        && situation.removed(held(to.region())).isEmpty()
+        return to.state() instanceof TargetState.Away left && to.remembered().afterFault()
                 ? Optional.of(left)
                 : Optional.empty();
     }
@@ -130,17 +146,22 @@ record RemovedRegions(Situation situation, BiConsumer<RegionId, String> notes) {
                 .map(region -> situation.target(region, cdn));
     }
 
-    /** Targets in removed regions, so they have a state, but no verdict. */
+    /** Targets in removed regions have a state, but no verdict. */
     private Stream<Target> gaining() {
         return situation.removedRegions().stream()
                 .flatMap(situation::targets)
                 .filter(to -> next().of(to.cdn()) > to.heldBp());
     }
 
-    private Stream<CdnId> losing() {
+    /** These may also be removed CDNs. */
+    private Stream<Target> losing() {
         return situation.removedRegions().stream()
-                .map(this::held)
-                .flatMap(held -> held.bp().keySet().stream().filter(cdn -> next().of(cdn) < held.of(cdn)));
+                .flatMap(region -> held(region).bp().keySet().stream().map(cdn -> situation.target(region, cdn)))
+                .filter(from -> next().of(from.cdn()) < from.heldBp());
+    }
+
+    private boolean configured(Target target) {
+        return situation.name().target(target.cdn()).isPresent();
     }
 
     private Shares next() {

@@ -167,6 +167,45 @@ class RemovedRegionTest {
     }
 
     @Test
+    void a_failover_does_not_overload_a_target_during_a_freeze_of_returns() {
+        onlyEuropeUsesA();
+        freezeReturns();
+        world.with(Specs.edge(B).maxShareBp(8_000));
+        removeEurope();
+
+        world.fail(A, FailureClass.STATUS);
+        world.run(Duration.ofSeconds(10));
+
+        assertThat(served(EU).of(B)).isZero();
+    }
+
+    @Test
+    void an_older_drain_in_default_does_not_move_them_in_mode_observe() {
+        world.interventions().put(drain(A, RegionId.DEFAULT));
+        world.withNames(name -> name.automation(Automation.OBSERVE)).run(Duration.ofSeconds(10));
+
+        removeEurope();
+
+        assertThat(served(EU).of(A)).isEqualTo(Shares.WHOLE);
+    }
+
+    @Test
+    void they_leave_errors_without_a_hold_down() {
+        onlyEuropeLeftA();
+        removeEurope();
+        world.withNames(name -> name.automation(Automation.OBSERVE));
+        // A pin keeps the users of default from leaving, which would take the others along.
+        world.interventions()
+                .put(new Intervention.Pin(
+                        "c2", WWW, Optional.of(RegionId.DEFAULT), served(RegionId.DEFAULT), world.claim()));
+
+        world.failsEvery.put(B, 4);
+        world.run(Duration.ofSeconds(60));
+
+        assertThat(world.view().decision().because()).contains("no longer steered separately");
+    }
+
+    @Test
     void they_leave_a_sorry_page_during_a_freeze_of_returns() {
         CdnId sorry = new CdnId("sorry");
         world.with(Specs.cdn(sorry, CdnKind.STATIC)).withNames(name -> name.target(sorry, 0));
