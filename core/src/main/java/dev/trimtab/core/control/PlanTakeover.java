@@ -9,10 +9,15 @@ import dev.trimtab.core.records.Snapshot;
 import dev.trimtab.core.spec.Automation;
 import dev.trimtab.core.sync.ProviderRecords;
 import dev.trimtab.core.sync.SyncStatus;
+import dev.trimtab.core.sync.Synchronizer;
+import java.time.Duration;
 import java.util.Optional;
 
 /** Replaces or renews the published plan of a name because of what the providers hold: a newer plan, or another writer's records. */
 final class PlanTakeover {
+    /** Within this time, records that were changed before a command have been read. Later changes are handled as usual. */
+    private static final Duration COMMAND_NEW_FOR = Synchronizer.REREAD_EVERY.multipliedBy(2);
+
     private PlanTakeover() {}
 
     /** Whether a provider holds this plan or a newer one, or may hold it during a write or after one without an answer. */
@@ -53,7 +58,7 @@ final class PlanTakeover {
     }
 
     /**
-     * Whether a new drain or pin finds its shares planned already, but users get another writer's records that were there before it. Only an
+     * Whether a new drain or pin finds its shares planned already, but users get another writer's records that contradict it. Only an
      * operator's plan replaces these without a quorum, during a freeze, or after a repeated change.
      */
     private static boolean commandAgainstOthers(NameState state, StepInput input, Situation decided) {
@@ -65,10 +70,10 @@ final class PlanTakeover {
         return decided.interventions().active().stream()
                 .filter(one -> one.claim().since().isAfter(published.get().at())
                         && !one.claim().since().isAfter(input.now())
+                        && one.claim().since().plus(COMMAND_NEW_FOR).isAfter(input.now())
                         && !decided.asksForOtherShares(one))
                 .anyMatch(one -> input.records().statuses().values().stream()
                         .flatMap(status -> status.others().stream())
-                        .filter(others -> !others.since().isAfter(one.claim().since()))
                         .anyMatch(others -> others.shares()
                                 .map(served -> decided.asksForOtherShares(one, served))
                                 .orElse(one instanceof Intervention.Pin

@@ -112,7 +112,7 @@ final class WaitingPlan {
         for (SyncStatus status : statuses) {
             if (!lacks(status, memory.generation())
                     && !queued(status, state, input)
-                    && !neverReached(status, state, input)) {
+                    && !untouchedInThisTerm(status, state, input)) {
                 return Optional.empty();
             }
         }
@@ -133,10 +133,9 @@ final class WaitingPlan {
      * Whether this leader has neither read nor written a provider's records. They cannot have a plan of this term then. It counts only
      * if another provider holds the last plan of earlier leaders, because a withdrawal must not go back behind that.
      */
-    private static boolean neverReached(SyncStatus status, NameState state, StepInput input) {
-        return status.held().isEmpty()
+    private static boolean untouchedInThisTerm(SyncStatus status, NameState state, StepInput input) {
+        return status.neverRead()
                 && status.state() == SyncStatus.State.OUT_OF_SYNC
-                && status.sent().times() == 0
                 && input.fence().equals(Optional.of(state.memory().generation().fence()))
                 && input.records().statuses().values().stream()
                         .anyMatch(other ->

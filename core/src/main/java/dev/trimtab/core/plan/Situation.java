@@ -474,6 +474,7 @@ public record Situation(
         return asksForOtherShares(one, current.orElseThrow());
     }
 
+    /** The same for the shares that another writer has set. */
     public boolean asksForOtherShares(Intervention one, Plan served) {
         return regionsOf(one).stream().map(served::in).anyMatch(held -> switch (one) {
             case Intervention.Drain drain -> held.of(drain.cdn()) > 0;

@@ -139,12 +139,12 @@ final class CustomRule {
                 : 0;
     }
 
-    /** Whether the condition is true now, no matter for how long. A gap in a signal holds no failover, so it must not do so afterwards. */
+    /** Whether the condition is true now, no matter for how long. A gap in a signal changes nothing: it must not hold failovers afterwards. */
     boolean satisfied(SafetyReview.Input input, RegionId region) {
         return enoughEdgesWork(input, region)
                 || (value(input, input.wanted(), region) instanceof Facts.Value.Known(long number)
                         ? within(number, spec.limit())
-                        : lacksSignal(input));
+                        : lacksSignal(input) && input.context().satisfiedSince().containsKey(condition(region)));
     }
 
     /** Edges count here without a share, too. Otherwise the time would begin again while a failover to them waits for something else. */
@@ -156,9 +156,11 @@ final class CustomRule {
 
     /** Since when a condition that is true now has been true. */
     Instant since(SafetyReview.Input input, RegionId region) {
-        return input.context()
-                .satisfiedSince()
-                .getOrDefault(new SafetyContext.Condition(spec.id(), region), input.at());
+        return input.context().satisfiedSince().getOrDefault(condition(region), input.at());
+    }
+
+    private SafetyContext.Condition condition(RegionId region) {
+        return new SafetyContext.Condition(spec.id(), region);
     }
 
     private boolean within(long number, long limit) {

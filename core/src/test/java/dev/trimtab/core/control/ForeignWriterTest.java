@@ -92,11 +92,10 @@ class ForeignWriterTest {
         world.silent.addAll(List.of("ams", "fra", "iad"));
         world.run(Duration.ofSeconds(30));
         overwrite();
-        world.run(Synchronizer.REREAD_EVERY.plusSeconds(5));
         int before = world.writes();
 
         drain(World.A);
-        world.run(Duration.ofMinutes(2));
+        world.run(Duration.ofMinutes(3));
 
         assertThat(world.published().of(World.A)).isZero();
         assertThat(world.writes()).isEqualTo(before + 1);
@@ -129,10 +128,12 @@ class ForeignWriterTest {
     }
 
     @Test
-    void a_manual_change_after_such_a_drain_stays() {
+    void a_manual_change_some_minutes_after_such_a_drain_stays() {
         reportOnly();
+        overwrite();
+        world.run(Synchronizer.REREAD_EVERY.plusSeconds(5));
         drain(World.ORIGIN);
-        world.run(Duration.ofSeconds(5));
+        world.run(Duration.ofMinutes(3));
 
         overwrite(List.of(answer(World.ORIGIN, "origin.example.net", 10_000)));
         world.run(Synchronizer.REREAD_EVERY.multipliedBy(2));

@@ -210,12 +210,14 @@ class OwnRulesTest {
     }
 
     @Test
-    void a_gap_in_a_signal_does_not_restart_the_time_of_a_rule() {
+    void a_gap_in_a_signal_neither_starts_nor_restarts_the_time_of_a_rule() {
         RuleBench bench = new RuleBench();
         bench.cdn(Specs.origin(ORIGIN).maxShareBp(2_000).signals(Measure.REQUESTS));
         bench.signals = LoadSignals.from(bench.cdns.values(), signal -> new Reading.Unknown("no answer"));
         bench.own.add(new SafetyRuleSpec(
                 "mine", Fact.ORIGIN_RPS, Optional.empty(), Bound.AT_MOST, 500, Duration.ofMinutes(5)));
+        assertThat(SafetyReview.satisfied(bench.input())).isEmpty();
+
         bench.satisfiedSince.put(new SafetyContext.Condition("mine", RegionId.DEFAULT), NOW.minusSeconds(600));
 
         assertThat(SafetyReview.satisfied(bench.input())).isEqualTo(bench.satisfiedSince);
