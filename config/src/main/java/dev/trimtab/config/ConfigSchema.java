@@ -188,8 +188,8 @@ final class ConfigSchema {
                                     "maxRps",
                                     new Whole(1, 1_000_000_000),
                                     "",
-                                    "limit of requests a second, effective if `demand` is known; for an origin also the value that"
-                                            + " safety rules use as `origin.maxRps`"),
+                                    "limit of requests a second, as if all names had equal shares; needs `demand`."
+                                            + " For an origin also `origin.maxRps` in safety rules"),
                             optional(
                                     "demand",
                                     new Either(
