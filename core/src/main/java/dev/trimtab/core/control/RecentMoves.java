@@ -6,6 +6,7 @@ import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.ClockSkewGuard;
 import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.name.SteeredName;
+import dev.trimtab.core.plan.Move;
 import dev.trimtab.core.safety.Decision;
 import dev.trimtab.core.safety.RecentFailovers;
 import dev.trimtab.core.spec.NameSpec;
@@ -32,7 +33,9 @@ public final class RecentMoves {
     /** Names that wait for their step are evaluated ahead only so often, because that takes time from the steps. */
     private static final Duration AHEAD_EVERY = Duration.ofSeconds(15);
 
-    private final Map<CdnId, SequencedMap<SteeredName, Instant>> left = new HashMap<>();
+    private record Departure(Move move, CdnId cdn) {}
+
+    private final Map<Departure, SequencedMap<SteeredName, Instant>> left = new HashMap<>();
 
     /** With returns and operators' moves, which must not delay a failover. */
     private final Map<CdnId, SequencedMap<SteeredName, Instant>> changed = new HashMap<>();
@@ -57,10 +60,11 @@ public final class RecentMoves {
         left.values().forEach(names -> forgetOld(names, now));
         changed.values().forEach(names -> forgetOld(names, now));
         counted = Optional.empty();
-        return new RecentFailovers(spec.names().size(), cdn -> of(left, cdn), cdn -> of(changed, cdn), () -> {
-            counted = counted.or(() -> Optional.of(spread(spec, views, evaluateAhead(now))));
-            return counted.orElseThrow();
-        });
+        return new RecentFailovers(
+                spec.names().size(), (move, cdn) -> of(left, new Departure(move, cdn)), cdn -> of(changed, cdn), () -> {
+                    counted = counted.or(() -> Optional.of(spread(spec, views, evaluateAhead(now))));
+                    return counted.orElseThrow();
+                });
     }
 
     /**
@@ -95,9 +99,8 @@ public final class RecentMoves {
         }
     }
 
-    private static SequencedMap<SteeredName, Instant> of(
-            Map<CdnId, SequencedMap<SteeredName, Instant>> moves, CdnId cdn) {
-        return Collections.unmodifiableSequencedMap(moves.getOrDefault(cdn, new LinkedHashMap<>()));
+    private static <K> SequencedMap<SteeredName, Instant> of(Map<K, SequencedMap<SteeredName, Instant>> moves, K key) {
+        return Collections.unmodifiableSequencedMap(moves.getOrDefault(key, new LinkedHashMap<>()));
     }
 
     /** Notes the CDNs that lose share by a written decision. */
@@ -107,7 +110,8 @@ public final class RecentMoves {
             for (CdnId cdn : decision.loses()) {
                 changed.computeIfAbsent(cdn, added -> new LinkedHashMap<>()).putLast(name, decision.at());
                 if (RecentFailovers.counts(decision.move())) {
-                    left.computeIfAbsent(cdn, added -> new LinkedHashMap<>()).putLast(name, decision.at());
+                    left.computeIfAbsent(new Departure(decision.move(), cdn), added -> new LinkedHashMap<>())
+                            .putLast(name, decision.at());
                 }
             }
         }

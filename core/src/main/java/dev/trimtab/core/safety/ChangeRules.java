@@ -77,7 +77,7 @@ final class ChangeRules {
     static final SafetyRule NAMES_AT_ONCE = new SafetyRule(
             "names-at-once",
             "a failover or a rebalancing away from a CDN when more than " + NAMES_MIN + " names, and more than "
-                    + NAMES_PERCENT + " % of all, would leave it within " + RecentFailovers.WINDOW.toSeconds()
+                    + NAMES_PERCENT + " % of all, would leave it likewise within " + RecentFailovers.WINDOW.toSeconds()
                     + " s. It allows the plan when the CDN is UNHEALTHY or DEGRADED for at least half of the names with a"
                     + " verdict on it. Users on an UNHEALTHY target wait for at most"
                     + " " + RecentFailovers.WINDOW.toSeconds() + " s",
@@ -215,7 +215,7 @@ final class ChangeRules {
             if (sorry || input.regionsLeaving(cdn).findAny().isEmpty()) {
                 continue;
             }
-            SequencedMap<SteeredName, Instant> left = recentFailovers.left().apply(cdn);
+            SequencedMap<SteeredName, Instant> left = recentFailovers.left().apply(input.move(), cdn);
             int leaving = left.size() + (left.containsKey(input.name().name()) ? 0 : 1);
             most = Math.max(most, leaving);
             Optional<Instant> free = failingSince(input, cdn).map(since -> since.plus(RecentFailovers.WINDOW));
@@ -241,12 +241,12 @@ final class ChangeRules {
                 + RecentFailovers.WINDOW.toSeconds() + " s, limit " + limit);
     }
 
-    /** Since when the CDN is UNHEALTHY in a region where it loses users; empty when it is not. */
+    /** When the fault began, if the CDN is UNHEALTHY in a region where it loses users. Intermittent errors do not restart that time. */
     private static Optional<Instant> failingSince(SafetyReview.Input input, CdnId cdn) {
         return input.regionsLeaving(cdn)
                 .flatMap(region -> input.verdict(region, cdn).stream())
                 .filter(verdict -> verdict.state() == Verdict.State.UNHEALTHY)
-                .map(Verdict::since)
+                .map(input.situation().targetStates()::since)
                 .min(Comparator.naturalOrder());
     }
 }

@@ -9,6 +9,7 @@ import java.util.Collections;
 import java.util.SequencedMap;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -18,14 +19,14 @@ import java.util.function.Supplier;
  * round.
  *
  * @param names number of names that this controller steers
- * @param left names that took share from a CDN within {@link #WINDOW} in a failover or a rebalancing, with the time, the
- *     earliest first
+ * @param left names that took share from a CDN within {@link #WINDOW}, with the time, the earliest first. Failovers and
+ *     rebalancing count separately, so that new weights of some names delay no failover of others
  * @param changed the same for any reason, also in a return or for an operator
  * @param spread for how many names each CDN fails
  */
 public record RecentFailovers(
         int names,
-        Function<CdnId, SequencedMap<SteeredName, Instant>> left,
+        BiFunction<Move, CdnId, SequencedMap<SteeredName, Instant>> left,
         Function<CdnId, SequencedMap<SteeredName, Instant>> changed,
         Supplier<SortedMap<CdnId, Spread>> spread) {
     /** Names that left a CDN longer ago do not count. */
@@ -35,12 +36,12 @@ public record RecentFailovers(
     public static final RecentFailovers ALONE = new RecentFailovers(
             1, cdn -> Collections.emptyNavigableMap(), () -> Collections.unmodifiableSortedMap(new TreeMap<>()));
 
-    /** Without returns and operators' moves. */
+    /** With the same names for every kind of move. */
     public RecentFailovers(
             int names,
             Function<CdnId, SequencedMap<SteeredName, Instant>> left,
             Supplier<SortedMap<CdnId, Spread>> spread) {
-        this(names, left, left, spread);
+        this(names, (move, cdn) -> left.apply(cdn), left, spread);
     }
 
     /** Whether the safety rule {@code names-at-once} counts and limits such moves. */

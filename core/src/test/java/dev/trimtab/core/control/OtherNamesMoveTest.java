@@ -15,6 +15,7 @@ import dev.trimtab.core.observe.Outcome;
 import dev.trimtab.core.spec.Automation;
 import dev.trimtab.core.spec.FailureClass;
 import dev.trimtab.core.spec.NameSpec;
+import dev.trimtab.core.spec.TargetSpec;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +24,7 @@ import java.util.TreeSet;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Returns and operators' moves of other names do not delay a failover. */
+/** Returns, new weights and operators' moves of other names do not delay a failover. */
 class OtherNamesMoveTest {
     private static final List<SteeredName> OTHERS =
             IntStream.range(0, 4).mapToObj(Course::name).toList();
@@ -58,6 +59,23 @@ class OtherNamesMoveTest {
                 "operator", "maintenance", world.now, world.now.plus(Duration.ofHours(1)), new TreeSet<>());
         world.interventions().put(new Intervention.Drain("d1", A, new TreeSet<>(OTHERS), new TreeSet<>(), claim));
         world.run(Duration.ofSeconds(5));
+
+        fail(WWW, A);
+        world.run(Duration.ofSeconds(5));
+
+        assertThat(shares(WWW).of(A)).isZero();
+    }
+
+    @Test
+    void users_leave_a_failed_cdn_that_other_names_leave_for_new_weights() {
+        NameSpec www = World.spec(Automation.AUTO).names().get(WWW);
+        List<TargetSpec> weights = List.of(Specs.target(A, 40, www.regions()), Specs.target(B, 60, www.regions()));
+        TreeMap<SteeredName, NameSpec> names = new TreeMap<>(Map.of(WWW, www));
+        OTHERS.forEach(name ->
+                names.put(name, Specs.from(www).name(name).targets(weights).build()));
+        world.configure(names);
+        world.run(Duration.ofSeconds(5));
+        assertThat(OTHERS).filteredOn(name -> shares(name).of(A) == 4_000).hasSize(3);
 
         fail(WWW, A);
         world.run(Duration.ofSeconds(5));

@@ -56,6 +56,7 @@ public final class RuleBench {
     public final TreeMap<Condition, Instant> satisfiedSince = new TreeMap<>();
     public Optional<Plan> current;
     public Plan wanted;
+    public TargetStates states = TargetStates.NONE;
     public Move move = Move.ESCAPE;
     public ShareDivision division = ShareDivision.WEIGHTS;
     public LoadSignals signals = LoadSignals.NONE;
@@ -127,7 +128,7 @@ public final class RuleBench {
                 Interventions.NONE,
                 current,
                 Optional.empty(),
-                TargetStates.NONE,
+                states,
                 division,
                 signals,
                 new TreeMap<>(),

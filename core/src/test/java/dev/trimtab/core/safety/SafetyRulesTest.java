@@ -17,8 +17,11 @@ import dev.trimtab.core.name.Shares;
 import dev.trimtab.core.name.SteeredName;
 import dev.trimtab.core.observe.LoadSignals;
 import dev.trimtab.core.plan.Move;
+import dev.trimtab.core.plan.OngoingFaults;
 import dev.trimtab.core.plan.Plan;
 import dev.trimtab.core.plan.ShareDivision;
+import dev.trimtab.core.plan.StateWithRelapses;
+import dev.trimtab.core.plan.TargetStates;
 import dev.trimtab.core.safety.SafetyContext.ProviderProgress;
 import dev.trimtab.core.spec.CdnKind;
 import java.lang.reflect.RecordComponent;
@@ -259,6 +262,15 @@ class SafetyRulesTest {
         RuleBench operator = manyNames();
         operator.move = Move.OPERATOR;
         assertThat(operator.heldBy()).isEmpty();
+    }
+
+    @Test
+    void a_verdict_that_flickers_does_not_restart_the_minute_of_names_at_once() {
+        RuleBench bench = manyNames();
+        StateWithRelapses failing = StateWithRelapses.IN.with(OngoingFaults.failing(Optional.of(NOW.minusSeconds(60))));
+        bench.states = new TargetStates(new TreeMap<>(Map.of(new TargetStates.Key(RegionId.DEFAULT, A), failing)));
+
+        assertThat(bench.heldBy()).isEmpty();
     }
 
     @Test

@@ -93,7 +93,7 @@ public final class DryRun {
         // Only the thread of the control loop may read recent moves. Here no other name counts as moving.
         RecentFailovers recentFailovers = new RecentFailovers(
                 round.names().size(),
-                RecentFailovers.ALONE.left(),
+                RecentFailovers.ALONE.changed(),
                 () -> RecentMoves.spread(round.spec(), round.names()));
         return new NameCopy(
                         round.spec(),
