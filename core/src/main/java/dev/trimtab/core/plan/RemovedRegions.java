@@ -73,11 +73,17 @@ record RemovedRegions(Situation situation, BiConsumer<RegionId, String> notes) {
                 && successors(from.cdn()).noneMatch(now -> now.unhealthy() || now.failsPartly()));
     }
 
-    /** The safety rules see no move in this proposal, because all loads are calculated as if it had been written. */
+    /**
+     * The safety rules see no move in this proposal, because all loads are calculated as if it had been written. Nor do status and dry
+     * runs see these users. So those on a dead or drained target wait only for the limits of an origin.
+     */
     private Optional<String> waitFor(Target to) {
+        if (onDeadTarget() || losing().anyMatch(this::commandedOff)) {
+            return to.edge() ? Optional.empty() : untilRoom(to);
+        }
         return untilCommandEnds(to)
                 .or(() -> untilRoom(to))
-                .or(() -> untilErrorsEnd(to).filter(any -> !onDeadTarget()))
+                .or(() -> untilErrorsEnd(to))
                 .or(() -> untilReturn(to).filter(any -> canWait()));
     }
 
@@ -97,10 +103,7 @@ record RemovedRegions(Situation situation, BiConsumer<RegionId, String> notes) {
     private Optional<String> untilCommandEnds(Target to) {
         return to.drain()
                 .map(drain -> " for the end of drain " + drain.id())
-                .or(() -> situation
-                        .writablePin(to.region())
-                        .filter(pin -> !pin.shares().equals(next()))
-                        .map(pin -> " for the end of pin " + pin.id()));
+                .or(() -> situation.writablePin(to.region()).map(pin -> " for the end of pin " + pin.id()));
     }
 
     private Optional<String> untilRoom(Target to) {

@@ -167,16 +167,32 @@ class RemovedRegionTest {
     }
 
     @Test
-    void a_failover_does_not_overload_a_target_during_a_freeze_of_returns() {
-        onlyEuropeUsesA();
+    void their_failover_does_not_overload_an_origin() {
+        world.withNames(
+                name -> name.targets(List.of(target(A, 0, 100), target(B, 85, 0), target(World.ORIGIN, 15, 0))));
+        world.run(Duration.ofSeconds(30));
+        assertThat(served(RegionId.DEFAULT).of(World.ORIGIN)).isPositive();
         freezeReturns();
-        world.with(Specs.edge(B).maxShareBp(8_000));
+        world.with(Specs.origin(World.ORIGIN).maxShareBp(1_000));
         removeEurope();
 
         world.fail(A, FailureClass.STATUS);
         world.run(Duration.ofSeconds(10));
 
-        assertThat(served(EU).of(B)).isZero();
+        assertThat(served(EU).of(World.ORIGIN)).isZero();
+    }
+
+    @Test
+    void a_drain_in_their_region_does_not_keep_them_on_a_dead_cdn() {
+        onlyEuropeUsesA();
+        world.interventions().put(drain(B, EU));
+        removeEurope();
+        assertThat(served(EU).of(A)).isEqualTo(Shares.WHOLE);
+
+        world.fail(A, FailureClass.STATUS);
+        world.run(Duration.ofSeconds(10));
+
+        assertThat(served(EU).of(A)).isZero();
     }
 
     @Test
