@@ -15,7 +15,7 @@ import java.util.Optional;
 
 /** Replaces or renews the published plan of a name because of what the providers hold: a newer plan, or another writer's records. */
 final class PlanTakeover {
-    /** Within this time, records that were changed before a command have been read. Later changes are handled as usual. */
+    /** A read does not say when records were changed. Those that are read within this time after a command count as older than it. */
     private static final Duration COMMAND_NEW_FOR = Synchronizer.REREAD_EVERY.multipliedBy(2);
 
     private PlanTakeover() {}

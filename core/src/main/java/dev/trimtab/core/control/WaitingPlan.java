@@ -131,12 +131,15 @@ final class WaitingPlan {
 
     /**
      * Whether this leader has neither read nor written a provider's records. They cannot have a plan of this term then. It counts only
-     * if another provider holds the last plan of earlier leaders, because a withdrawal must not go back behind that.
+     * if another provider holds the last known plan of earlier terms: a withdrawal must not go back behind that.
+     * An unknown newer one is taken over when it is read.
      */
     private static boolean untouchedInThisTerm(SyncStatus status, NameState state, StepInput input) {
+        long term = state.memory().generation().fence();
         return status.neverRead()
                 && status.state() == SyncStatus.State.OUT_OF_SYNC
-                && input.fence().equals(Optional.of(state.memory().generation().fence()))
+                && input.fence().equals(Optional.of(term))
+                && state.inherited().fence() < term
                 && input.records().statuses().values().stream()
                         .anyMatch(other ->
                                 other.held().isPresent() && other.generation().compareTo(state.inherited()) >= 0);

@@ -39,9 +39,9 @@ public record RecentFailovers(
     /** With the same names for every kind of move. */
     public RecentFailovers(
             int names,
-            Function<CdnId, SequencedMap<SteeredName, Instant>> left,
+            Function<CdnId, SequencedMap<SteeredName, Instant>> moved,
             Supplier<SortedMap<CdnId, Spread>> spread) {
-        this(names, (move, cdn) -> left.apply(cdn), left, spread);
+        this(names, (move, cdn) -> moved.apply(cdn), moved, spread);
     }
 
     /** Whether the safety rule {@code names-at-once} counts and limits such moves. */
