@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -89,13 +90,12 @@ record RemovedRegions(Situation situation, BiConsumer<RegionId, String> notes) {
 
     /** Users who must leave do not wait for the first verdicts of a new region. */
     private Optional<String> untilTargetsWork(Why why) {
+        Predicate<Target> needsVerdict =
+                to -> why == Why.REBALANCE || to.region().equals(RegionId.DEFAULT);
+        Predicate<Target> doubtful = to -> to.verdict().state().fails() || (!to.usable() && needsVerdict.test(to));
         return next().bp().keySet().stream()
                 .filter(cdn -> situation.name().target(cdn).isEmpty()
-                        || successors(cdn)
-                                .anyMatch(to ->
-                                        why == Why.REBALANCE || to.region().equals(RegionId.DEFAULT)
-                                                ? !to.usable()
-                                                : to.verdict().state().fails()))
+                        || successors(cdn).anyMatch(doubtful))
                 .findFirst()
                 .map(cdn -> " until " + cdn + " is known to work");
     }
