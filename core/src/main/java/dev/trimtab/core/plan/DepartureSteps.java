@@ -35,13 +35,59 @@ record DepartureSteps(
     private static final int MOVE_MIN_BP = 100;
 
     Optional<Proposal> propose(List<Departure> asked, Refused refused) {
+        List<Target> held = why == Why.FAILOVER ? heldReturns(asked) : List.of();
+        List<Target> needed = held.isEmpty() ? held : neededForRoom(held, asked, refused);
+        if (needed.isEmpty()) {
+            return propose(asked, refused, held);
+        }
+        Target first = needed.getFirst();
+        Optional<String> freeze = first.returns().waitForFreeze();
+        if (freeze.isEmpty()) {
+            needed.forEach(to -> notes.accept(to.region(), to + " gets users back" + Goals.ASKS_FIRST));
+            return propose(asked, refused, List.of()).map(Proposal::beginningReturn);
+        }
+        Optional<Proposal> moves = propose(asked, refused, held);
+        String text = "users in " + first.region() + " could make room by returning to " + first + ", but wait ";
+        asked.forEach(due -> notes.accept(due.users().region(), text + freeze.get()));
+        return moves;
+    }
+
+    /**
+     * CDNs that have failed, and whose return an operator holds by a freeze or manual failback. Only in regions that nobody has to
+     * leave: their users are served, and have something to lose.
+     */
+    private List<Target> heldReturns(List<Departure> asked) {
+        if (limits.none()) {
+            return List.of();
+        }
+        return situation.allTargets().stream()
+                .filter(to -> to.recovering()
+                        && (to.returns().asksFirst()
+                                || to.returns().waitForFreeze().isPresent())
+                        && asked.stream().noneMatch(due -> due.users().region().equals(to.region())))
+                .toList();
+    }
+
+    /** The held CDNs that would get users to make room for a failover. Empty while some of its users can move without them. */
+    private List<Target> neededForRoom(List<Target> held, List<Departure> asked, Refused refused) {
+        DepartureSteps trial = new DepartureSteps(why, situation, limits, goals, (region, text) -> {});
+        if (trial.propose(asked, refused, held).filter(Proposal::movesNow).isPresent()) {
+            return List.of();
+        }
+        Plan base = goals.base(refused);
+        Plan plan = trial.propose(asked, refused, List.of()).map(Proposal::plan).orElse(base);
+        return held.stream().filter(to -> to.shareIn(plan) > to.shareIn(base)).toList();
+    }
+
+    /** @param held targets that get no users to make room for others */
+    private Optional<Proposal> propose(List<Departure> asked, Refused refused, List<Target> held) {
         Plan base = goals.base(refused);
         // In base, some of these users may have left already, to make room for those of a removed CDN.
         List<Users> leaving =
                 asked.stream().map(due -> due.users().remainingIn(base)).toList();
         CapacityLimits room = limitsFor(base, leaving, refused).and(refused.shortening());
         Allocation allocation = new Allocation(situation, room, base).with(use(leaving));
-        List<Users> left = overloaded(allocation, move(allocation, leaving, refused));
+        List<Users> left = overloaded(allocation, move(allocation, leaving, refused, held));
         boolean asks = situation.name().automation() == Automation.RECOMMEND;
         boolean limited = !situation.oneAnswer() && !left.isEmpty();
         boolean stuck = limited && base.moved(allocation.plan()) < (asks ? Goals.MORE_BP : MOVE_MIN_BP);
@@ -82,11 +128,12 @@ record DepartureSteps(
     }
 
     /** Returns those who stay. */
-    private List<Users> move(Allocation allocation, List<Users> leaving, Refused refused) {
+    private List<Users> move(Allocation allocation, List<Users> leaving, Refused refused, List<Target> held) {
         Overflow.Recovered recovered = why == Why.FAILOVER ? Overflow.Recovered.ANY : Overflow.Recovered.RESTED;
         Function<Target, Ranking> others = full -> refused.refuses(full)
                 ? Ranking.NONE
-                : Overflow.insteadOf(full, refused, recovered).only(to -> allWhoLeaveMayUse(to, leaving));
+                : Overflow.insteadOf(full, refused, recovered)
+                        .only(to -> !held.contains(to) && allWhoLeaveMayUse(to, leaving));
         return switch (why) {
             case FAILOVER -> new ScarceRoom(situation, allocation).failOver(leaving, others);
             case OPERATOR -> new ScarceRoom(situation, allocation).drain(leaving, others, automatic());

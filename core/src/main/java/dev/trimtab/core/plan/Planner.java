@@ -111,6 +111,15 @@ public final class Planner {
             return new Proposal(why, base, plan, begins, regions);
         }
 
+        Proposal beginningReturn() {
+            return new Proposal(why, base, plan, true, paused);
+        }
+
+        /** Whether users move in a region that does not pause. */
+        boolean movesNow() {
+            return !paused.containsAll(regions());
+        }
+
         /**
          * An earlier offer instead of these moves, if a limit that drifts may explain the difference: it is less than one of the parts
          * in which such moves are offered. The offer must still fit the capacities; safety rules judge its cache misses.

@@ -459,6 +459,11 @@ record Target(Situation situation, RegionId region, CdnId cdn) {
         return targets.flatMap(target -> target.pauseEnds().stream()).max(Instant::compareTo);
     }
 
+    /** Whether it is out after a fault, or returns after one. */
+    boolean recovering() {
+        return remembered().afterFault() && !reduced();
+    }
+
     boolean returnsAfterFault() {
         return returning() && remembered().afterFault();
     }

@@ -607,19 +607,27 @@ final class Blockers {
                 .orElse(unproven);
     }
 
-    /** A drain or pin that keeps users of another region on the full targets. Without it, all of these users could leave. */
+    /** A drain, pin or freeze that keeps users of another region on the full targets. */
     private Optional<Blocker> roomTakenByCommand(Situation situation, List<CdnId> full) {
         if (situation.regions().size() == 1) {
             return Optional.empty();
         }
         return interventions.active().stream()
-                .filter(one -> one.changesShares() && allLeave(without(one, situation)) && !allLeave(situation))
+                .filter(one -> takesRoom(one, situation))
                 .findFirst()
                 .map(one -> new Blocker(
                         Kind.CAPACITY,
                         one.id(),
                         capacity(full).why() + ". " + described(one),
                         lifted(one, thenDrain())));
+    }
+
+    /** Ending a drain or pin costs its operator more than ending a freeze, so it must let all of these users leave. */
+    private boolean takesRoom(Intervention one, Situation situation) {
+        int without = stayingBp(without(one, situation));
+        return one.changesShares()
+                ? without < ROOM_BP && stayingBp(situation) >= ROOM_BP
+                : without + ROOM_BP <= stayingBp(situation);
     }
 
     private static Situation without(Intervention command, Situation situation) {
@@ -629,11 +637,14 @@ final class Blockers {
         return situation.with(new Interventions(others)).withPresentStates();
     }
 
-    private boolean allLeave(Situation situation) {
+    /** The share that the next failover leaves on the target. */
+    private int stayingBp(Situation situation) {
         return new Planner(situation)
                 .propose(Why.FAILOVER, Planner.Refused.NOTHING)
-                .filter(moves -> moves.plan().in(region).of(target) < ROOM_BP)
-                .isPresent();
+                .map(Planner.Proposal::plan)
+                .orElseGet(situation::published)
+                .in(region)
+                .of(target);
     }
 
     /** A pin that a safety rule holds keeps nobody anywhere, but an older one may. */

@@ -172,7 +172,7 @@ final class OperatorChecks implements Check {
         }
         if (now.frozen(UNDER_WAY, "everything", "writes")
                 || (now.frozen(UNDER_WAY, "returns")
-                        && (alone || (!returning.isEmpty() && !Left.madeRoom(now, region)))
+                        && (alone || !returning.isEmpty())
                         && !Left.forced(now, region, 60))) {
             findings.add(Rule.FROZEN, at(now, region, seen + " during a freeze"));
         }

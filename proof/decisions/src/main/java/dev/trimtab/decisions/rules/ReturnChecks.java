@@ -30,7 +30,7 @@ final class ReturnChecks implements Check {
     public void check(Situation now, String region, Findings findings) {
         List<String> returning = left.returning(now, region);
         // After a failure of the DNS provider, earlier decisions are written late.
-        if (!returning.isEmpty() && !Left.urgent(now, region, 60) && !Left.madeRoom(now, region) && now.writable()) {
+        if (!returning.isEmpty() && !Left.urgent(now, region, 60) && now.writable()) {
             begins(now, region, returning.getFirst(), findings);
         }
         signals(now, region, findings);
@@ -66,13 +66,14 @@ final class ReturnChecks implements Check {
         boolean overflow = full
                 && now.all(Cdn.Kind.ORIGIN).contains(cdn)
                 && now.configuration().cdn(cdn).orElseThrow().weight(region) == 0;
-        if (!settings.windowOpen(now.t()) && !overflow && !Left.largeOverload(now, region)) {
+        boolean madeRoom = Left.madeRoom(now, region);
+        if (!settings.windowOpen(now.t()) && !overflow && !madeRoom && !Left.largeOverload(now, region)) {
             findings.add(Rule.WINDOW, seen);
         }
-        if (settings.failback().equals("manual") && now.t() - now.approvedAt() > 3 && !full) {
+        if (settings.failback().equals("manual") && now.t() - now.approvedAt() > 3 && !overflow) {
             findings.add(Rule.APPROVAL, seen);
         }
-        if (!now.usable(region, cdn, settings.holdDown() - settings.interval()) && !full) {
+        if (!now.usable(region, cdn, settings.holdDown() - settings.interval()) && !full && !madeRoom) {
             findings.add(Rule.HOLD_DOWN, seen);
         }
     }
