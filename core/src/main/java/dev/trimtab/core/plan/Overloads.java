@@ -3,6 +3,7 @@ package dev.trimtab.core.plan;
 import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.plan.Overflow.Recovered;
 import dev.trimtab.core.plan.Planner.Refused;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -15,15 +16,74 @@ import java.util.stream.Stream;
 /**
  * How many users leave targets that are above their limits. {@link Overflow} says where they may go, {@link Rebalancing} when.
  *
- * <p>They move at once, even to a CDN that has just recovered. Steps would use up the changes of the hour, and stop halfway at the
- * end of a window or an approval.
+ * @param room the limits for their destinations
  */
-record Overloads(Situation situation, CapacityLimits limits) {
+record Overloads(Situation situation, CapacityLimits limits, CapacityLimits room) {
     /** With this part of its load above the limit, a target has twice as many users as it can serve. */
     private static final double HUGE_EXCESS = 0.5;
 
+    Overloads(Situation situation, CapacityLimits limits) {
+        this(situation, limits, limits);
+    }
+
+    /**
+     * The plan after users have left the targets that are above their limits. A CDN that failed recently gets one step at a time, unless
+     * the overload is {@link #urgent}. The other users wait for its next step, rather than go to a worse target.
+     */
+    Plan relieve(Refused refused, Plan plan, Recovered recovered, BiConsumer<RegionId, String> notes) {
+        Plan atOnce = relieveAtOnce(refused, plan, recovered);
+        List<Target> stepping = beyondTheirStep(plan, atOnce);
+        if (stepping.isEmpty() || losing(plan, atOnce).stream().anyMatch(this::urgent)) {
+            return atOnce;
+        }
+        Optional<Instant> pauseEnds = stepping.stream()
+                .flatMap(to -> to.returns().gainPauseEnds().stream())
+                .max(Instant::compareTo);
+        String next = pauseEnds
+                .map(end -> ", and the next one waits" + PlanReasons.until(end))
+                .orElse("");
+        stepping.forEach(to ->
+                notes.accept(to.region(), to + " failed recently, so it takes users of a full CDN in steps" + next));
+        // A running return takes these steps itself. Both in turn would move users of other regions back and forth.
+        if (pauseEnds.isPresent()
+                || stepping.stream()
+                        .anyMatch(to -> to.returning() && to.returns().stepsNow())) {
+            return plan;
+        }
+        CapacityLimits steps = limits;
+        for (Target to : situation.allTargets()) {
+            steps = steps.and(to, "step", stepping.contains(to) ? stepBp(to) : to.shareIn(atOnce));
+        }
+        return new Overloads(situation, limits, steps).relieveAtOnce(refused, plan, recovered);
+    }
+
+    /** The edges that failed recently, and would gain more than a step or gain during a pause. A single answer has no steps. */
+    private List<Target> beyondTheirStep(Plan before, Plan after) {
+        return gaining(before, after).stream()
+                .filter(to -> !situation.oneAnswer() && to.edge() && (to.recovering() || (to.in() && to.justBack())))
+                .filter(to -> to.shareIn(after) > stepBp(to)
+                        || to.returns().gainPauseEnds().isPresent())
+                .toList();
+    }
+
+    /** Its share after one more step. */
+    private int stepBp(Target to) {
+        return to.heldBp() + situation.failback().stepMaxBp();
+    }
+
+    /**
+     * Whether users of a full target cannot wait for steps. An edge without errors is serving them, and without a measured demand its
+     * overload is only calculated for the peak.
+     */
+    private boolean urgent(Target full) {
+        return !full.edge()
+                || !full.faultless()
+                || limits.of(full).stream()
+                        .anyMatch(limit -> limits.drifts(limit) && !limit.allows(situation.published()));
+    }
+
     /** Targets above their limits give up as many users as they must, as far as others have room for them. */
-    Plan relieve(Refused refused, Plan plan, Recovered recovered) {
+    private Plan relieveAtOnce(Refused refused, Plan plan, Recovered recovered) {
         // Freeing a reserve is not urgent. Right after another change, it would only correct that one.
         if (limits.allow(plan) && situation.changedLately()) {
             return plan;
@@ -49,6 +109,10 @@ record Overloads(Situation situation, CapacityLimits limits) {
         return situation.allTargets().stream()
                 .filter(to -> to.shareIn(after) > to.shareIn(before))
                 .toList();
+    }
+
+    private List<Target> losing(Plan before, Plan after) {
+        return gaining(after, before);
     }
 
     private Plan smallestRelief(Refused refused, Plan plan, Recovered recovered) {
@@ -97,7 +161,7 @@ record Overloads(Situation situation, CapacityLimits limits) {
 
     /** The plan after the {@link #overflow} has left. Freeing a reserve is not worth another one's reserve. */
     private Plan shedding(Refused full, Plan plan, Recovered recovered, Extra extra) {
-        Allocation allocation = new Allocation(situation, limits.and(full.shortening()), plan)
+        Allocation allocation = new Allocation(situation, room.and(full.shortening()), plan)
                 .with(limits.allow(plan) ? CapacityLimits.Use.WITH_RESERVE : situation.use());
         allocation
                 .move(overflow(full, plan, recovered, extra))

@@ -89,16 +89,17 @@ record Rebalancing(Situation situation, CapacityLimits limits, Goals goals, BiCo
                 plan -> limits.excess(fullEdges, same) - limits.excess(fullEdges, plan) >= OVERLOAD_MIN
                         || same.shares().keySet().stream()
                                 .anyMatch(region -> !small(region, same.in(region), plan.in(region), limited));
-        Plan allowed = overloads().relieve(refused, weighted, Recovered.ALLOWED);
         boolean manual = situation.failback().mode() == FailbackSpec.Mode.MANUAL;
-        Plan offered =
-                manual ? inWholeParts(same, overloads().relieve(refused, weighted, Recovered.IF_APPROVED)) : allowed;
+        Recovered recovered = manual ? Recovered.IF_APPROVED : Recovered.ALLOWED;
+        Plan relieved = overloads().relieve(refused, weighted, recovered, notes);
+        Plan allowed = manual ? overloads().relieve(refused, weighted, Recovered.ALLOWED, (any, note) -> {}) : relieved;
+        Plan offered = manual ? inWholeParts(same, relieved) : relieved;
         boolean asks = !worthAWrite.test(allowed) && worthAWrite.test(offered);
         Plan plan = asks ? offered : allowed;
         noteCaps(caps, plan);
         overloads().noteLimits(exceeded, plan, asks ? Goals.ASKS_FIRST : "", notes);
         if (!worthAWrite.test(plan)) {
-            overloads().noteWhyKept(exceeded, refused, manual ? Recovered.IF_APPROVED : Recovered.ALLOWED, notes);
+            overloads().noteWhyKept(exceeded, refused, recovered, notes);
             return warming(refused, plan);
         }
         Optional<Instant> nextPart =

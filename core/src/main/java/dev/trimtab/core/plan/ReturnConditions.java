@@ -112,7 +112,33 @@ final class ReturnConditions {
     private Optional<Instant> stepPauseEnds() {
         Optional<Instant> step =
                 Target.lastPauseEnds(situation.allTargets().stream().filter(this::pausesAfter));
-        return Stream.concat(situation.usersMoveUntil().stream(), step.stream()).max(Instant::compareTo);
+        return Stream.of(situation.usersMoveUntil(), step, pauseAfterOverloadStep())
+                .flatMap(Optional::stream)
+                .max(Instant::compareTo);
+    }
+
+    /** It may have taken users of a full CDN just before its hold-down ended. Later changes do not count, so the wait has an end. */
+    private Optional<Instant> pauseAfterOverloadStep() {
+        return situation
+                .changed()
+                .filter(last -> last.move() == Move.REBALANCE
+                        && target.recovering()
+                        && target.state()
+                                .returnsAt()
+                                .filter(last.at()::isBefore)
+                                .isPresent())
+                .flatMap(last -> gainPauseEnds());
+    }
+
+    /** The end of the pause after its last gain of users. Only steps of a return are remembered, so otherwise the last change counts. */
+    Optional<Instant> gainPauseEnds() {
+        return target.returning()
+                ? target.pauseEnds()
+                : situation
+                        .changed()
+                        .filter(last ->
+                                target.heldBp() > 0 && (last.move() == Move.REBALANCE || last.move() == Move.RETURN))
+                        .flatMap(last -> situation.pauseEnds(last.at()));
     }
 
     /** A partial move contains no step for other regions. They wait only if they could take the room that its next steps need. */

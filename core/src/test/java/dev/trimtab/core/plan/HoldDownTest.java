@@ -219,7 +219,7 @@ class HoldDownTest {
     }
 
     @Test
-    void a_full_edge_gives_up_users_to_one_in_its_hold_down() {
+    void a_full_edge_gives_up_users_in_steps_to_one_in_its_hold_down() {
         bench.round();
         bench.says(A, State.UNHEALTHY, 1);
         bench.after(Duration.ofSeconds(10));
@@ -227,11 +227,13 @@ class HoldDownTest {
         bench.after(Duration.ofMinutes(10));
         assertThat(bench.share(B)).isEqualTo(Shares.WHOLE);
 
-        bench.cdn(Specs.edge(B).maxShareBp(6_000));
-        bench.after(Duration.ofSeconds(10));
+        bench.cdn(Specs.edge(B).maxShareBp(8_000));
+        bench.after(Duration.ofMinutes(4));
+        assertThat(bench.share(A)).isEqualTo(1_000);
 
-        assertThat(bench.share(A)).isEqualTo(4_000);
-        assertThat(bench.share(B)).isEqualTo(6_000);
+        bench.after(Duration.ofMinutes(2));
+        assertThat(bench.share(A)).isEqualTo(2_000);
+        assertThat(bench.share(B)).isEqualTo(8_000);
     }
 
     @Test

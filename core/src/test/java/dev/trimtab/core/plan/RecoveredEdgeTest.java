@@ -159,7 +159,7 @@ class RecoveredEdgeTest {
     }
 
     @Test
-    void an_operator_approves_all_users_that_a_full_edge_gives_up_and_no_others() {
+    void the_approved_step_from_a_full_edge_begins_the_return() {
         bench.name.failback(FailbackSpec.Mode.MANUAL);
         bench.approves = false;
         failsAndRecovers(Duration.ofMinutes(30));
@@ -167,16 +167,16 @@ class RecoveredEdgeTest {
         bench.cdn(Specs.origin(PlanBench.ORIGIN).maxShareBp(1));
         bench.after(Duration.ofMinutes(3));
         assertThat(bench.share(A)).isZero();
-        assertThat(offeredBp()).isEqualTo(4_000);
+        assertThat(offeredBp()).isEqualTo(1_000);
         assertThat(bench.offered().because()).contains("b has more users than it can serve", "approval");
 
         bench.approves = true;
         bench.after(MOMENT);
         bench.approves = false;
         bench.after(STEP.minus(MOMENT));
-        assertThat(bench.share(A)).isEqualTo(4_000);
+        assertThat(bench.share(A)).isEqualTo(1_000);
         bench.after(MOMENT);
-        assertThat(bench.share(A)).as("the approved return continues").isEqualTo(5_000);
+        assertThat(bench.share(A)).as("the approved return continues").isEqualTo(2_000);
     }
 
     @Test
@@ -187,18 +187,18 @@ class RecoveredEdgeTest {
         bench.cdn(Specs.edge(B).maxShareBp(6_000));
         bench.cdn(Specs.origin(PlanBench.ORIGIN).maxShareBp(1));
         bench.after(MOMENT);
-        assertThat(offeredBp()).isEqualTo(4_000);
+        assertThat(offeredBp()).isEqualTo(1_000);
 
         bench.approves = true;
         bench.after(MOMENT);
         bench.approves = false;
         bench.after(Duration.ofHours(1));
-        assertThat(bench.share(A)).isEqualTo(4_000);
-        assertThat(offeredBp()).as("the return needs its own approval").isEqualTo(5_000);
+        assertThat(bench.share(A)).isEqualTo(1_000);
+        assertThat(offeredBp()).as("the return needs its own approval").isEqualTo(2_000);
     }
 
     @Test
-    void after_a_short_hold_down_a_full_edge_is_relieved_in_one_write_which_counts_as_a_step() {
+    void after_a_short_hold_down_the_write_that_relieves_a_full_edge_counts_as_a_step() {
         bench.name.failback(Duration.ofMinutes(2), Duration.ofMinutes(8), STEP);
         failsAndRecovers(Duration.ofMinutes(2));
         bench.cdn(Specs.edge(B).maxShareBp(6_000));
@@ -208,7 +208,7 @@ class RecoveredEdgeTest {
         bench.after(STEP);
 
         assertThat(bench.moves).containsExactly(Move.REBALANCE);
-        assertThat(bench.share(A)).isEqualTo(4_000);
+        assertThat(bench.share(A)).isEqualTo(1_000);
     }
 
     @Test
@@ -225,7 +225,9 @@ class RecoveredEdgeTest {
         bench.after(Duration.ofMinutes(3));
 
         assertThat(bench.share(A)).isEqualTo(100);
-        assertThat(offeredBp()).as("enough to end the overload").isEqualTo(4_000);
+
+        bench.after(Duration.ofMinutes(3));
+        assertThat(bench.share(A)).as("only the next step follows").isEqualTo(1_100);
     }
 
     @Test

@@ -264,7 +264,11 @@ final class FailoverChecks implements Check {
         Optional<String> free =
                 full ? destination(now, region, cdn, other -> now.works(region, other, PROVEN)) : Optional.empty();
         boolean leaving = now.gained(region, cdn) < 0;
-        if (lasts(Rule.RELIEVED, now, region, cdn, leaving, free.isPresent(), BEGINS_WITHIN + NEXT_PORTION)) {
+        // A CDN that failed recently takes them in steps, unless the demand is measured.
+        int pause = now.demandMeasured()
+                ? NEXT_PORTION
+                : Math.max(NEXT_PORTION, now.settings().stepEvery());
+        if (lasts(Rule.RELIEVED, now, region, cdn, leaving, free.isPresent(), BEGINS_WITHIN + pause)) {
             String seen = cdn + " has too many users although " + free.orElseThrow() + " works and has room";
             findings.add(Rule.RELIEVED, at(now, region, seen));
         }

@@ -278,6 +278,11 @@ final class Situation {
         return configuredAt > ALWAYS || demandChanged;
     }
 
+    /** A demand of 100 % is the same as none that is measured. */
+    boolean demandMeasured() {
+        return demand != 1;
+    }
+
     /** Whether the controller has run for this many seconds. */
     boolean runsFor(long seconds) {
         return t - startedAt >= seconds;

@@ -5,6 +5,7 @@ import static dev.trimtab.decisions.shares.Runs.lastShares;
 import static dev.trimtab.decisions.shares.Runs.lastSharesIn;
 import static dev.trimtab.decisions.shares.Runs.run;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
@@ -119,7 +120,7 @@ class OverloadsTest {
                 2m fail a 100% *
                 4m fail a 0% *
                 4m slow a 200% *
-                6m demand 100%
+                6m demand 95%
                 end 12m
                 """)).containsEntry("b", 7_000);
     }
@@ -270,9 +271,36 @@ class OverloadsTest {
                 0s demand 50%
                 1m fail a 100% *
                 5m fail a 7% *
-                20m demand 100%
+                20m demand 95%
                 end 25m
                 """)).isEqualTo(Map.of("a", 4_000, "b", 6_000));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"calculated, demand 100%, 1000", "measured, demand 95%, 4000", "with symptoms, signal b 3%, 4000"})
+    void only_a_calculated_overload_waits_for_the_steps_of_a_cdn_that_failed(String kind, String event, int share) {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50
+                origin o capacity=1%%
+                1m fail a 100%% *
+                2m fail a 0%% *
+                9m %s
+                10m capacity b 60%%
+                end 14m
+                """.formatted(event)).get("a")).as(kind).isCloseTo(share, within(100));
+    }
+
+    @Test
+    void the_return_does_not_begin_right_after_the_last_step_from_a_full_edge() {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50
+                5m fail a 100% *
+                6m fail a 0% *
+                25m capacity b 90%
+                end 29m
+                """)).containsEntry("a", 1_000);
     }
 
     @Test
