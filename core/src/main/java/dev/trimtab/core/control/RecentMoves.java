@@ -33,9 +33,9 @@ public final class RecentMoves {
     /** Names that wait for their step are evaluated ahead only so often, because that takes time from the steps. */
     private static final Duration AHEAD_EVERY = Duration.ofSeconds(15);
 
-    private record Departure(Move move, CdnId cdn) {}
+    private record MoveOff(Move move, CdnId cdn) {}
 
-    private final Map<Departure, SequencedMap<SteeredName, Instant>> left = new HashMap<>();
+    private final Map<MoveOff, SequencedMap<SteeredName, Instant>> left = new HashMap<>();
 
     /** With returns and operators' moves, which must not delay a failover. */
     private final Map<CdnId, SequencedMap<SteeredName, Instant>> changed = new HashMap<>();
@@ -61,7 +61,7 @@ public final class RecentMoves {
         changed.values().forEach(names -> forgetOld(names, now));
         counted = Optional.empty();
         return new RecentFailovers(
-                spec.names().size(), (move, cdn) -> of(left, new Departure(move, cdn)), cdn -> of(changed, cdn), () -> {
+                spec.names().size(), (move, cdn) -> of(left, new MoveOff(move, cdn)), cdn -> of(changed, cdn), () -> {
                     counted = counted.or(() -> Optional.of(spread(spec, views, evaluateAhead(now))));
                     return counted.orElseThrow();
                 });
@@ -110,7 +110,7 @@ public final class RecentMoves {
             for (CdnId cdn : decision.loses()) {
                 changed.computeIfAbsent(cdn, added -> new LinkedHashMap<>()).putLast(name, decision.at());
                 if (RecentFailovers.counts(decision.move())) {
-                    left.computeIfAbsent(new Departure(decision.move(), cdn), added -> new LinkedHashMap<>())
+                    left.computeIfAbsent(new MoveOff(decision.move(), cdn), added -> new LinkedHashMap<>())
                             .putLast(name, decision.at());
                 }
             }
