@@ -35,52 +35,51 @@ record DepartureSteps(
     private static final int MOVE_MIN_BP = 100;
 
     Optional<Proposal> propose(List<Departure> asked, Refused refused) {
-        List<Target> held = why == Why.FAILOVER ? heldReturns(asked) : List.of();
+        List<Target> held = why == Why.FAILOVER && !limits.none() ? heldByOperator() : List.of();
         List<Target> needed = held.isEmpty() ? held : neededForRoom(held, asked, refused);
         if (needed.isEmpty()) {
-            return propose(asked, refused, held);
+            return nextPart(asked, refused, held);
         }
         Target first = needed.getFirst();
         Optional<String> freeze = first.returns().waitForFreeze();
-        if (freeze.isEmpty()) {
-            needed.forEach(to -> notes.accept(to.region(), to + " gets users back" + Goals.ASKS_FIRST));
-            return propose(asked, refused, List.of()).map(Proposal::beginningReturn);
+        if (freeze.isPresent()) {
+            Optional<Proposal> moves = nextPart(asked, refused, held);
+            String text = "users in " + first.region() + " could make room by returning to " + first + ", but wait ";
+            asked.forEach(due -> notes.accept(due.users().region(), text + freeze.get()));
+            return moves;
         }
-        Optional<Proposal> moves = propose(asked, refused, held);
-        String text = "users in " + first.region() + " could make room by returning to " + first + ", but wait ";
-        asked.forEach(due -> notes.accept(due.users().region(), text + freeze.get()));
-        return moves;
+        // Manual failback: the operator gets the whole plan to approve.
+        needed.forEach(to -> notes.accept(to.region(), to + " gets users back" + Goals.ASKS_FIRST));
+        return nextPart(asked, refused, List.of()).map(Proposal::beginningReturn);
     }
 
     /**
-     * CDNs that have failed, and whose return an operator holds by a freeze or manual failback. Only in regions that nobody has to
-     * leave: their users are served, and have something to lose.
+     * CDNs that have failed, and whose return waits for an approval or the end of a freeze. Users of a failing target may go there. Those
+     * who would only make room may not: they are served, and have something to lose.
      */
-    private List<Target> heldReturns(List<Departure> asked) {
-        if (limits.none()) {
-            return List.of();
-        }
+    private List<Target> heldByOperator() {
         return situation.allTargets().stream()
-                .filter(to -> to.recovering()
+                .filter(to -> to.outOrReturningAfterFault()
                         && (to.returns().asksFirst()
-                                || to.returns().waitForFreeze().isPresent())
-                        && asked.stream().noneMatch(due -> due.users().region().equals(to.region())))
+                                || to.returns().waitForFreeze().isPresent()))
                 .toList();
     }
 
-    /** The held CDNs that would get users to make room for a failover. Empty while some of its users can move without them. */
+    /** The held CDNs that would get users to make room for a failover. Empty while some of its users can move without that. */
     private List<Target> neededForRoom(List<Target> held, List<Departure> asked, Refused refused) {
         DepartureSteps trial = new DepartureSteps(why, situation, limits, goals, (region, text) -> {});
-        if (trial.propose(asked, refused, held).filter(Proposal::movesNow).isPresent()) {
+        Optional<Proposal> without = trial.nextPart(asked, refused, held);
+        if (without.filter(Proposal::movesNow).isPresent()) {
             return List.of();
         }
-        Plan base = goals.base(refused);
-        Plan plan = trial.propose(asked, refused, List.of()).map(Proposal::plan).orElse(base);
-        return held.stream().filter(to -> to.shareIn(plan) > to.shareIn(base)).toList();
+        Plan less = without.map(Proposal::plan).orElse(goals.base(refused));
+        Plan more =
+                trial.nextPart(asked, refused, List.of()).map(Proposal::plan).orElse(less);
+        return held.stream().filter(to -> to.shareIn(more) > to.shareIn(less)).toList();
     }
 
     /** @param held targets that get no users to make room for others */
-    private Optional<Proposal> propose(List<Departure> asked, Refused refused, List<Target> held) {
+    private Optional<Proposal> nextPart(List<Departure> asked, Refused refused, List<Target> held) {
         Plan base = goals.base(refused);
         // In base, some of these users may have left already, to make room for those of a removed CDN.
         List<Users> leaving =

@@ -4,6 +4,7 @@ import dev.trimtab.core.health.Verdict;
 import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.spec.Automation;
+import dev.trimtab.core.spec.FailbackSpec;
 import java.time.Duration;
 import java.util.List;
 import java.util.SortedMap;
@@ -22,10 +23,13 @@ public record OfferedFailover(Plan plan, SortedMap<RegionId, SortedMap<CdnId, Ve
 
     /**
      * The situation with the offer's verdicts in regions that are between two runs of errors. The whole step then uses these. So nothing is
-     * upheld where a write needs no approval: in other modes, and while a drain or pin has users to move.
+     * upheld in a mode in which no failover asks, or while a drain or pin has users to move. With manual failback, users may leave these
+     * errors without an approval if room appears meanwhile.
      */
     public Situation upheldIn(Situation now) {
-        if (now.name().automation() != Automation.RECOMMEND
+        boolean asks = now.name().automation() == Automation.RECOMMEND
+                || now.failback().mode() == FailbackSpec.Mode.MANUAL;
+        if (!asks
                 || now.current().isEmpty()
                 || now.interventions().active().stream().anyMatch(now::asksForOtherShares)) {
             return now;

@@ -16,7 +16,8 @@ import java.util.stream.Stream;
 /**
  * How many users leave targets that are above their limits. {@link Overflow} says where they may go, {@link Rebalancing} when.
  *
- * @param room the limits for their destinations
+ * @param limits say which targets are overloaded
+ * @param room says how many users the others may take; it may have further limits
  */
 record Overloads(Situation situation, CapacityLimits limits, CapacityLimits room) {
     /** With this part of its load above the limit, a target has twice as many users as it can serve. */
@@ -28,46 +29,50 @@ record Overloads(Situation situation, CapacityLimits limits, CapacityLimits room
 
     /**
      * The plan after users have left the targets that are above their limits. A CDN that failed recently gets one step at a time, unless
-     * the overload is {@link #urgent}. The other users wait for its next step, rather than go to a worse target.
+     * the overload is {@link #urgent}. The other users go to healthy edges, or wait for its next step rather than go to a worse target.
      */
     Plan relieve(Refused refused, Plan plan, Recovered recovered, BiConsumer<RegionId, String> notes) {
-        Plan atOnce = relieveAtOnce(refused, plan, recovered);
-        List<Target> stepping = beyondTheirStep(plan, atOnce);
-        if (stepping.isEmpty() || losing(plan, atOnce).stream().anyMatch(this::urgent)) {
+        Plan atOnce = asFarAsRoomAllows(refused, plan, recovered);
+        List<Target> tooFast = gaining(plan, atOnce).stream()
+                .filter(this::takesSteps)
+                .filter(to -> to.shareIn(atOnce) > afterStepBp(to)
+                        || to.returns().gainPauseEnds().isPresent())
+                .toList();
+        if (tooFast.isEmpty() || losing(plan, atOnce).stream().anyMatch(this::urgent)) {
             return atOnce;
         }
-        Optional<Instant> pauseEnds = stepping.stream()
+        Optional<Instant> pauseEnds = tooFast.stream()
                 .flatMap(to -> to.returns().gainPauseEnds().stream())
                 .max(Instant::compareTo);
         String next = pauseEnds
                 .map(end -> ", and the next one waits" + PlanReasons.until(end))
                 .orElse("");
-        stepping.forEach(to ->
+        tooFast.forEach(to ->
                 notes.accept(to.region(), to + " failed recently, so it takes users of a full CDN in steps" + next));
         // A running return takes these steps itself. Both in turn would move users of other regions back and forth.
-        if (pauseEnds.isPresent()
-                || stepping.stream()
-                        .anyMatch(to -> to.returning() && to.returns().stepsNow())) {
-            return plan;
-        }
+        boolean waits = pauseEnds.isPresent()
+                || tooFast.stream()
+                        .anyMatch(to -> to.returning() && to.returns().stepsNow());
         CapacityLimits steps = limits;
         for (Target to : situation.allTargets()) {
-            steps = steps.and(to, "step", stepping.contains(to) ? stepBp(to) : to.shareIn(atOnce));
+            if (takesSteps(to)) {
+                steps = steps.and(to, "step", waits ? to.heldBp() : afterStepBp(to));
+            } else if (!to.edge() || !to.in() || !to.faultless()) {
+                steps = steps.and(to, "step", to.shareIn(atOnce));
+            }
         }
-        return new Overloads(situation, limits, steps).relieveAtOnce(refused, plan, recovered);
+        return new Overloads(situation, limits, steps).asFarAsRoomAllows(refused, plan, recovered);
     }
 
-    /** The edges that failed recently, and would gain more than a step or gain during a pause. A single answer has no steps. */
-    private List<Target> beyondTheirStep(Plan before, Plan after) {
-        return gaining(before, after).stream()
-                .filter(to -> !situation.oneAnswer() && to.edge() && (to.recovering() || (to.in() && to.justBack())))
-                .filter(to -> to.shareIn(after) > stepBp(to)
-                        || to.returns().gainPauseEnds().isPresent())
-                .toList();
+    /** Whether it is an edge that failed recently. A single answer has no steps, and the end of a window would stop them halfway for a day. */
+    private boolean takesSteps(Target to) {
+        return !situation.oneAnswer()
+                && situation.failback().window().isEmpty()
+                && to.edge()
+                && (to.outOrReturningAfterFault() || (to.in() && to.justBack()));
     }
 
-    /** Its share after one more step. */
-    private int stepBp(Target to) {
+    private int afterStepBp(Target to) {
         return to.heldBp() + situation.failback().stepMaxBp();
     }
 
@@ -83,7 +88,7 @@ record Overloads(Situation situation, CapacityLimits limits, CapacityLimits room
     }
 
     /** Targets above their limits give up as many users as they must, as far as others have room for them. */
-    private Plan relieveAtOnce(Refused refused, Plan plan, Recovered recovered) {
+    private Plan asFarAsRoomAllows(Refused refused, Plan plan, Recovered recovered) {
         // Freeing a reserve is not urgent. Right after another change, it would only correct that one.
         if (limits.allow(plan) && situation.changedLately()) {
             return plan;

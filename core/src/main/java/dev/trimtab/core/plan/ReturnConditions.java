@@ -117,12 +117,15 @@ final class ReturnConditions {
                 .max(Instant::compareTo);
     }
 
-    /** It may have taken users of a full CDN just before its hold-down ended. Later changes do not count, so the wait has an end. */
+    /**
+     * It may have taken users of a full CDN just before its hold-down ended. A rebalancing after that end does not count, or frequent
+     * ones would hold the return for ever.
+     */
     private Optional<Instant> pauseAfterOverloadStep() {
         return situation
                 .changed()
                 .filter(last -> last.move() == Move.REBALANCE
-                        && target.recovering()
+                        && target.outOrReturningAfterFault()
                         && target.state()
                                 .returnsAt()
                                 .filter(last.at()::isBefore)

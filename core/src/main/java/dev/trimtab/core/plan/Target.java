@@ -459,8 +459,7 @@ record Target(Situation situation, RegionId region, CdnId cdn) {
         return targets.flatMap(target -> target.pauseEnds().stream()).max(Instant::compareTo);
     }
 
-    /** Whether it is out after a fault, or returns after one. */
-    boolean recovering() {
+    boolean outOrReturningAfterFault() {
         return remembered().afterFault() && !reduced();
     }
 

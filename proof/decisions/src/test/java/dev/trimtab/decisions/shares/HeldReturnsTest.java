@@ -52,6 +52,24 @@ class HeldReturnsTest {
     }
 
     @Test
+    void the_offer_stays_between_intermittent_errors() {
+        String errors = OUTAGE.replace("10m fail a 100%", "10m fail a 45%");
+
+        assertThat(lastSharesIn("default", MANUAL + errors + "12m10s approve\nend 13m"))
+                .isEqualTo(Map.of("b", 10_000));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {MANUAL, FROZEN})
+    void a_few_users_who_must_leave_take_nobody_else_along(String hold) {
+        String third = "edge c weight=2 capacity=2%\n";
+
+        assertThat(lastSharesIn("jp", hold + OUTAGE + third + "13m fail c 100% jp\nend 14m")
+                        .get("a"))
+                .isBetween(1, 400);
+    }
+
+    @Test
     void the_alarm_and_the_reason_name_the_freeze() {
         var trace = run(FROZEN + BOTH_REGIONS + "end 14m");
 

@@ -292,6 +292,33 @@ class OverloadsTest {
     }
 
     @Test
+    void a_closed_window_does_not_stop_the_relief_of_a_large_overload_halfway() {
+        assertThat(lastShares("""
+                settings default failback=window windowFrom=200 windowTo=243
+                edge a weight=50
+                edge b weight=50
+                1m fail a 100% *
+                2m fail a 0% *
+                10m capacity b 50%
+                end 1h
+                """)).containsEntry("b", 5_000);
+    }
+
+    @Test
+    void a_healthy_edge_does_not_wait_for_the_next_step_of_a_recovered_one() {
+        assertThat(lastShares("""
+                edge a weight=34
+                edge b weight=33
+                edge c weight=33 capacity=50%
+                1m fail a 100% *
+                2m fail a 0% *
+                23m capacity b 10%
+                23m capacity c 70%
+                end 24m
+                """)).isEqualTo(Map.of("a", 100, "b", 2_900, "c", 7_000));
+    }
+
+    @Test
     void the_return_does_not_begin_right_after_the_last_step_from_a_full_edge() {
         assertThat(lastShares("""
                 edge a weight=50
