@@ -578,7 +578,11 @@ final class Blockers {
     /** The planner keeps the users on the target. */
     private Blocker noMove(AnsweredShares answered) {
         List<CdnId> working = working();
-        return pin().or(() -> drained(usable()))
+        // Ending the drain of a full target moves nobody. It is the cause only if no other target works.
+        boolean allDrained = usable().stream().allMatch(cdn -> drain(cdn).isPresent());
+        return pin().or(() -> drained(usable().stream()
+                        .filter(cdn -> allDrained || hasRoom(cdn, answered))
+                        .toList()))
                 .orElseGet(() -> working.isEmpty() ? noneWorks() : plannersReason(working, answered));
     }
 

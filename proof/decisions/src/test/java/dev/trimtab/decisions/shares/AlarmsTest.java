@@ -768,4 +768,16 @@ class AlarmsTest {
                 .map(Trace.Alarm::sentence)
                 .toList();
     }
+
+    @Test
+    void the_drain_of_a_full_cdn_is_not_blamed() {
+        assertThat(alarms("""
+                edge a weight=50
+                edge b weight=50 capacity=60%
+                edge c capacity=20%
+                1m fail a 100% *
+                5m drain d c * until 10m
+                end 8m
+                """)).contains("the CDNs that work are full").doesNotContain("undrain");
+    }
 }
