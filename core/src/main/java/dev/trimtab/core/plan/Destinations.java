@@ -67,6 +67,7 @@ record Destinations(Situation situation, RegionId region, Planner.Refused refuse
                 inUse,
                 (one, other) -> failsFarLess(one, other)
                         || servesFarBetter(one, other)
+                        || betterThanDegradedStandby(one, other)
                         || bypassesReportedErrors(one, other)
                         || SharedAnswer.comesBefore(one, other));
     }
@@ -193,6 +194,23 @@ record Destinations(Situation situation, RegionId region, Planner.Refused refuse
                 && (edge.in() || edge.reducedForLatency())
                 && !edge.showsErrors()
                 && !TargetComparison.hasMoreErrors(edge.verdict(), other.verdict());
+    }
+
+    /**
+     * Whether an edge that is not in use comes before a standby with errors or latency. Otherwise a partial move would take the users there
+     * right after their arrival. Latency alone sends none to an edge that failed.
+     */
+    private static boolean betterThanDegradedStandby(Target edge, Target standby) {
+        if (!standby.standby() || !standby.is(Verdict.State.DEGRADED) || edge.in()) {
+            return false;
+        }
+        boolean better = standby.failsPartly()
+                ? TargetComparison.likelyGain(standby.verdict(), edge.verdict())
+                : !edge.remembered().afterFault() && TargetComparison.gains(standby.verdict(), edge.verdict());
+        return better
+                && staysUsable(edge)
+                && edge.readyForMore()
+                && edge.returns().mayRelieve(standby);
     }
 
     /** Whether an origin comes before an edge with reported errors. The origin may cause them, so they must be many, and no other healthy CDN may report many. */

@@ -372,4 +372,36 @@ class StandbysTest {
                 end 5m
                 """)).isEqualTo(Map.of("a", 5_000, "s", 5_000));
     }
+
+    @ParameterizedTest
+    @CsvSource({"27m, fail b 100% *, a", "27m, drain d b * until 2h, a", "38m, fail b 100% *, c"})
+    void a_cdn_that_has_worked_for_five_minutes_comes_before_a_standby_with_errors(
+            String recovers, String event, String to) {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50
+                edge c
+                1m fail c 10%% *
+                25m fail a 100%% *
+                %s fail a 0%% *
+                40m %s
+                seed 2
+                end 40m20s
+                """.formatted(recovers, event))).isEqualTo(Map.of(to, 10_000));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"fail c 8% *, a", "slow c 600% *, a", "fail c 0% *, c"})
+    void an_undrained_cdn_that_waits_for_approval_comes_only_after_a_good_standby(String standby, String to) {
+        assertThat(lastShares("""
+                settings default failback=manual
+                edge a weight=50
+                edge b weight=50
+                edge c
+                1m drain d a * until 10m
+                12m %s
+                40m fail b 100%% *
+                end 40m8s
+                """.formatted(standby))).isEqualTo(Map.of(to, 10_000));
+    }
 }
