@@ -38,7 +38,7 @@ record Overloads(Situation situation, CapacityLimits limits, CapacityLimits room
                 .filter(to -> to.shareIn(atOnce) > afterStepBp(to)
                         || to.returns().gainPauseEnds().isPresent())
                 .toList();
-        if (tooFast.isEmpty() || losing(plan, atOnce).stream().anyMatch(this::urgent)) {
+        if (tooFast.isEmpty() || losing(plan, atOnce).anyMatch(this::urgent)) {
             return atOnce;
         }
         Optional<Instant> pauseEnds = tooFast.stream()
@@ -116,8 +116,8 @@ record Overloads(Situation situation, CapacityLimits limits, CapacityLimits room
                 .toList();
     }
 
-    private List<Target> losing(Plan before, Plan after) {
-        return gaining(after, before);
+    private Stream<Target> losing(Plan before, Plan after) {
+        return situation.allTargets().stream().filter(from -> from.shareIn(after) < from.shareIn(before));
     }
 
     private Plan smallestRelief(Refused refused, Plan plan, Recovered recovered) {
