@@ -114,12 +114,14 @@ final class Goals {
                 && !situation.anyStandsIn(to.region());
     }
 
-    /** Whether a target is away, or a custom rule may have left users on an origin or a standby after a return. */
+    /** Whether a target is away, or a return has just left users on a standby. Those on an origin count only if a custom rule may keep them there. */
     private boolean usersDisplaced() {
+        Predicate<Target> keepsUsers = one -> one.standsIn()
+                && (one.edge() || situation.spec().safetyRules().stream().anyMatch(SafetyRuleSpec::shortens));
         return !situation.targetStates().allIn()
-                || (situation.spec().safetyRules().stream().anyMatch(SafetyRuleSpec::shortens)
-                        && situation.allTargets().stream()
-                                .anyMatch(back -> back.justBack() && situation.anyStandsIn(back.region())));
+                || situation.allTargets().stream()
+                        .anyMatch(back -> back.justBack()
+                                && situation.probed(back.region()).anyMatch(keepsUsers));
     }
 
     /** While users are displaced, other targets get them in steps. Says when the pause since the last change ends. */

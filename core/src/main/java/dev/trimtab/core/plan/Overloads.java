@@ -78,13 +78,13 @@ record Overloads(Situation situation, CapacityLimits limits, CapacityLimits room
 
     /**
      * Whether users of a full target cannot wait for steps. An edge without errors is serving them, and without a measured demand its
-     * overload is only calculated for the peak.
+     * overload is only calculated for the peak. An origin above its limit never waits: all CDNs depend on it.
      */
     private boolean urgent(Target full) {
-        return !full.edge()
-                || !full.faultless()
+        return !full.faultless()
                 || limits.of(full).stream()
-                        .anyMatch(limit -> limits.drifts(limit) && !limit.allows(situation.published()));
+                        .anyMatch(limit ->
+                                (limit.origin() || limits.drifts(limit)) && !limit.allows(situation.published()));
     }
 
     /** Targets above their limits give up as many users as they must, as far as others have room for them. */

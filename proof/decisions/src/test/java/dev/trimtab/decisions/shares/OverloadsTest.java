@@ -670,4 +670,25 @@ class OverloadsTest {
                 end 16m
                 """)).containsOnlyKeys("b");
     }
+
+    @Test
+    void an_origin_that_only_makes_room_does_not_end_the_steps_of_a_cdn_that_failed() {
+        assertThat(run("""
+                settings fast
+                region default 70%
+                region fr 30%
+                edge a weight=10 warm=90% cold=40%
+                edge b weight=100 capacity=30% warm=95% cold=60%
+                origin o capacity=40%
+                10m44s fail a 100% default
+                10m48s pin p * b=100% until 11m10s
+                13m31s fail a 0% default
+                16m18s fail a 100% default
+                19m5s fail a 0% default
+                end 23m
+                """).shares())
+                .filteredOn(write -> write.region().equals("default"))
+                .last()
+                .matches(write -> write.bp().get("a") == 2_000);
+    }
 }

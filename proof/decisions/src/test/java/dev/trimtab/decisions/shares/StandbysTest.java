@@ -404,4 +404,22 @@ class StandbysTest {
                 end 40m8s
                 """.formatted(standby))).isEqualTo(Map.of(to, 10_000));
     }
+
+    @Test
+    void a_cdn_that_is_just_back_at_its_share_takes_the_other_users_of_a_standby_in_steps() {
+        var shares =
+                allShares("""
+                settings fast
+                edge a weight=50
+                edge b weight=10
+                edge c
+                2m fail b 100% *
+                4m fail b 0% *
+                5m pin p * a=20%,c=80% until 9m
+                5m fail a 12% *
+                end 16m
+                """).stream().map(split -> split.getOrDefault("b", 0)).toList();
+
+        assertThat(shares).containsSubsequence(0, 500, 1_667, 3_667, 5_667);
+    }
 }
