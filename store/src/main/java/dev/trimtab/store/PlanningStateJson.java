@@ -113,13 +113,16 @@ final class PlanningStateJson {
     /** @param failingSince of a CDN that is not out; for the others, see {@link Failed} */
     private record StoredFaults(
             @JsonProperty("failingSince") Optional<Instant> failingSince,
-            @JsonProperty("errorsSince") Optional<Instant> errorsSince) {
-        static final StoredFaults NONE = new StoredFaults(Optional.empty(), Optional.empty());
+            @JsonProperty("errorsSince") Optional<Instant> errorsSince,
+            @JsonProperty("recoveredAt") Optional<Instant> recoveredAt) {
+        static final StoredFaults NONE = new StoredFaults(Optional.empty(), Optional.empty(), Optional.empty());
 
         static StoredFaults of(StateWithRelapses place) {
             OngoingFaults faults = place.faults();
             return new StoredFaults(
-                    faults.failingSince().filter(any -> place.state().out().isEmpty()), faults.errorsSince());
+                    faults.failingSince().filter(any -> place.state().out().isEmpty()),
+                    faults.errorsSince(),
+                    faults.recoveredAt());
         }
     }
 
@@ -143,6 +146,8 @@ final class PlanningStateJson {
         }
     }
 
+    private record LastStep(@JsonProperty("lastStepAt") Instant at) {}
+
     private PlanningStateJson() {}
 
     static ObjectNode json(Memory memory) {
@@ -163,6 +168,7 @@ final class PlanningStateJson {
         if (!place.faults().equals(OngoingFaults.NONE)) {
             node.setAll(JSON.write(StoredFaults.of(place)));
         }
+        place.lastStep().ifPresent(at -> node.setAll(JSON.write(new LastStep(at))));
         node.put("standing", place.state().word());
         return switch (place.state()) {
             case TargetState.In in -> node;
@@ -203,7 +209,7 @@ final class PlanningStateJson {
         Stored stored = JSON.read(node, Stored.class);
         TreeMap<TargetStates.Key, StateWithRelapses> places = new TreeMap<>();
         for (ObjectNode place : stored.places) {
-            // Earlier versions do not store this time, a cache or slowness.
+            // Earlier versions do not store this time, a cache, slowness or the last step.
             place.putIfAbsent("backAt", place.textNode(Instant.EPOCH.toString()));
             TargetStates.Key key = JSON.read(place, TargetStates.Key.class);
             TargetState state = standing(key, place, stored.publication);
@@ -216,7 +222,11 @@ final class PlanningStateJson {
                                     ? JSON.read(place, StoredCache.class).cache()
                                     : Cache.WARM,
                             place.has("slowSince") ? Optional.of(JSON.read(place, Slowness.class)) : Optional.empty(),
-                            faults(state, place)));
+                            faults(state, place),
+                            place.has("lastStepAt")
+                                    ? Optional.of(
+                                            JSON.read(place, LastStep.class).at())
+                                    : Optional.empty()));
         }
         return new Memory(
                 stored.publication.map(published -> published.publication(name)),
@@ -246,14 +256,14 @@ final class PlanningStateJson {
     }
 
     private static OngoingFaults faults(TargetState state, ObjectNode place) {
-        StoredFaults stored = place.has("failingSince") || place.has("errorsSince")
+        StoredFaults stored = place.has("failingSince") || place.has("errorsSince") || place.has("recoveredAt")
                 ? JSON.read(place, StoredFaults.class)
                 : StoredFaults.NONE;
         boolean knownStanding = state.word().equals(text(place, "standing"));
         Optional<Instant> failing = state.out()
                 .map(out -> knownStanding ? JSON.read(place, Failed.class).failingSince() : out.impliedFault())
                 .orElse(stored.failingSince);
-        return new OngoingFaults(failing, stored.errorsSince);
+        return new OngoingFaults(failing, stored.errorsSince, stored.recoveredAt);
     }
 
     /**

@@ -69,7 +69,7 @@ class FailingSinceTest {
     private static Memory memory(TargetState state, Optional<Instant> failingSince) {
         StateWithRelapses place = StateWithRelapses.IN
                 .with(state)
-                .with(new OngoingFaults(failingSince, Optional.of(LEFT.plusSeconds(5))));
+                .with(new OngoingFaults(failingSince, Optional.of(LEFT.plusSeconds(5)), Optional.empty()));
         return new Memory(Optional.empty(), new TargetStates(new TreeMap<>(Map.of(KEY, place))), List.of());
     }
 }

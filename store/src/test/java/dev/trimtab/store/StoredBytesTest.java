@@ -87,7 +87,14 @@ class StoredBytesTest {
         }
         row(stalled(Optional.of(NOW)), PlanningStateJson::json, json -> PlanningStateJson.read(WWW, json));
         row(
-                only(StateWithRelapses.IN.with(new OngoingFaults(Optional.of(NOW), Optional.of(NOW.plusSeconds(180))))),
+                only(StateWithRelapses.IN.with(
+                        new OngoingFaults(Optional.of(NOW), Optional.of(NOW.plusSeconds(180)), Optional.empty()))),
+                PlanningStateJson::json,
+                json -> PlanningStateJson.read(WWW, json));
+        row(
+                only(StateWithRelapses.IN
+                        .with(new OngoingFaults(Optional.empty(), Optional.empty(), Optional.of(NOW)))
+                        .withLastStep(NOW.plusSeconds(180))),
                 PlanningStateJson::json,
                 json -> PlanningStateJson.read(WWW, json));
         try (InputStream stored = Objects.requireNonNull(getClass().getResourceAsStream("/stored-rows.jsonl"))) {
@@ -182,7 +189,8 @@ class StoredBytesTest {
                         TargetState.Relapses.NONE,
                         StateWithRelapses.Cache.WARM,
                         Optional.of(new Slowness(400, 4.5, NOW)),
-                        OngoingFaults.NONE)));
+                        OngoingFaults.NONE,
+                        Optional.empty())));
     }
 
     private static Memory out(Optional<Instant> failingSince) {

@@ -229,6 +229,13 @@ public final class CapacityLimits {
                 .toList());
     }
 
+    /** Some of these limits. */
+    CapacityLimits only(Predicate<Limit> which) {
+        CapacityLimits some = new CapacityLimits(this, tolerated);
+        some.limits.removeIf(which.negate());
+        return some;
+    }
+
     /** With a limit for the share of one target. */
     CapacityLimits and(Target target, String what, int limitBp) {
         CapacityLimits more = new CapacityLimits(this, tolerated);

@@ -167,7 +167,7 @@ record DepartureSteps(
         if (why == Why.OPERATOR) {
             return room;
         }
-        room = PartialMoves.withStepsInHoldDown(situation, room);
+        room = situation.steps().forPartialMoves(room);
         List<Users> moving = leaving.stream().filter(Users::mayMove).toList();
         // A rule may keep users of an ending CDN from their final shares.
         return refused.equals(Refused.NOTHING) ? goals.cappedAtFinalShares(room, moving) : room;

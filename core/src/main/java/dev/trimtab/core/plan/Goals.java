@@ -2,9 +2,7 @@ package dev.trimtab.core.plan;
 
 import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.RegionId;
-import dev.trimtab.core.name.Shares;
 import dev.trimtab.core.plan.Planner.Refused;
-import dev.trimtab.core.spec.FailbackSpec;
 import dev.trimtab.core.spec.SafetyRuleSpec;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -26,7 +24,7 @@ final class Goals {
 
     private final Situation situation;
     private final CapacityLimits limits;
-    private final FailbackSpec failback;
+    private final StepLimits steps;
     private final RemovedCdns removed;
     private final Map<Refused, Plan> bases = new HashMap<>();
     private @Nullable GoalShares goal;
@@ -34,7 +32,7 @@ final class Goals {
     Goals(Situation situation, CapacityLimits limits) {
         this.situation = situation;
         this.limits = limits;
-        this.failback = situation.failback();
+        this.steps = situation.steps();
         this.removed = new RemovedCdns(situation, limits, (any, note) -> {});
     }
 
@@ -87,50 +85,6 @@ final class Goals {
             all = all.and(to, "final share", to.shareIn(end));
         }
         return all;
-    }
-
-    /**
-     * The largest share of a target while others are away. A return proves only the configured share, so its steps go on for their users.
-     * Each may double the share, unless another failure would be a relapse.
-     */
-    private int trustedBp(Target to) {
-        boolean justBack = to.justBack();
-        if (!usersDisplaced() || situation.oneAnswer() || !(justBack || followsSteps(to))) {
-            return Shares.WHOLE;
-        }
-        int step = Math.max(failback.stepMaxBp(), justBack ? 0 : to.heldBp());
-        return Math.max(to.configuredBp(), to.heldBp() + (pause().isPresent() ? 0 : step));
-    }
-
-    /** A return without a fault is not remembered once it is complete. The last change tells whether a step was just taken. */
-    private boolean followsSteps(Target to) {
-        return situation
-                        .changed()
-                        .filter(last -> last.move() == Move.RETURN || last.move() == Move.REBALANCE)
-                        .filter(last -> !situation.reached(
-                                last.at().plus(failback.stepEvery().multipliedBy(2))))
-                        .isPresent()
-                && to.others().anyMatch(other -> other.weight() > 0 && !other.in() && !other.ending())
-                && !situation.anyStandsIn(to.region());
-    }
-
-    /** Whether a target is away, or a return has just left users on a standby. Those on an origin count only if a custom rule may keep them there. */
-    private boolean usersDisplaced() {
-        Predicate<Target> keepsUsers = one -> one.standsIn()
-                && (one.edge() || situation.spec().safetyRules().stream().anyMatch(SafetyRuleSpec::shortens));
-        return !situation.targetStates().allIn()
-                || situation.allTargets().stream()
-                        .anyMatch(back -> back.justBack()
-                                && situation.probed(back.region()).anyMatch(keepsUsers));
-    }
-
-    /** While users are displaced, other targets get them in steps. Says when the pause since the last change ends. */
-    Optional<String> pause() {
-        return situation
-                .changed()
-                .filter(any -> usersDisplaced())
-                .flatMap(last -> situation.pauseEnds(last.at()))
-                .map(end -> "the pause between steps lasts" + PlanReasons.until(end));
     }
 
     /**
@@ -264,8 +218,8 @@ final class Goals {
         if (to.weight() == 0) {
             // A standby takes the users of an origin in steps.
             boolean relievesOrigin = to.edge() && situation.originStandsIn(to.region());
-            Optional<String> pause = pause().filter(any -> relievesOrigin);
-            return new Cap(relievesOrigin && pause.isEmpty() ? to.heldBp() + failback.stepMaxBp() : to.warmBp(), pause);
+            Optional<String> pause = steps.pauseWhileDisplaced().filter(any -> relievesOrigin);
+            return new Cap(relievesOrigin && pause.isEmpty() ? steps.nextBp(to) : to.warmBp(), pause);
         }
         // With one answer, any gain moves all users.
         Cap most = worseForDisplaced(to)
@@ -274,7 +228,7 @@ final class Goals {
                         "it has more errors than the target that they would leave")
                 : slowerThanStandby(to)
                         .map(why -> Cap.at(to.configuredBp(), why))
-                        .orElseGet(() -> new Cap(trustedBp(to), pause()));
+                        .orElseGet(() -> steps.byWeight(to));
         return SignalGate.errors(to)
                 .map(why -> most.orLess(Cap.at(to.heldBp() + strandedBp(to), why)))
                 .orElse(most);

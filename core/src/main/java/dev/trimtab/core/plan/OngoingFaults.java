@@ -12,20 +12,23 @@ import java.util.Optional;
  *
  * @param failingSince when its verdict began to fail. That goes on while it is usable only by chance
  * @param errorsSince when probes showed lasting errors: a fifth of the requests or more, for minutes
+ * @param recoveredAt when its verdict last stopped failing
  */
-public record OngoingFaults(Optional<Instant> failingSince, Optional<Instant> errorsSince) {
-    public static final OngoingFaults NONE = new OngoingFaults(Optional.empty(), Optional.empty());
+public record OngoingFaults(
+        Optional<Instant> failingSince, Optional<Instant> errorsSince, Optional<Instant> recoveredAt) {
+    public static final OngoingFaults NONE = failing(Optional.empty());
 
     /** Without lasting errors. */
     public static OngoingFaults failing(Optional<Instant> since) {
-        return new OngoingFaults(since, Optional.empty());
+        return new OngoingFaults(since, Optional.empty(), Optional.empty());
     }
 
     /** Without those that this verdict ends, and with those that it begins. */
     OngoingFaults after(Verdict verdict, Instant now) {
         Optional<Instant> failing = failingAfter(verdict);
         Optional<Instant> errors = errorsAfter(verdict, now);
-        return failing.isEmpty() && errors.isEmpty() ? NONE : new OngoingFaults(failing, errors);
+        return new OngoingFaults(
+                failing, errors, failingSince.isPresent() && failing.isEmpty() ? Optional.of(now) : recoveredAt);
     }
 
     /** {@link #failingSince} with this verdict. */
@@ -46,12 +49,13 @@ public record OngoingFaults(Optional<Instant> failingSince, Optional<Instant> er
 
     /** For a CDN that is assumed to fail. */
     OngoingFaults failingAtLatest(Instant time) {
-        return new OngoingFaults(failingSince.or(() -> Optional.of(time)), errorsSince);
+        return new OngoingFaults(failingSince.or(() -> Optional.of(time)), errorsSince, recoveredAt);
     }
 
     OngoingFaults upTo(Instant now) {
         return new OngoingFaults(
                 failingSince.map(since -> ClockSkewGuard.happened(since, now)),
-                errorsSince.map(since -> ClockSkewGuard.happened(since, now)));
+                errorsSince.map(since -> ClockSkewGuard.happened(since, now)),
+                recoveredAt.map(at -> ClockSkewGuard.happened(at, now)));
     }
 }

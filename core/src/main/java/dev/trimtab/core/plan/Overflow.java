@@ -3,6 +3,7 @@ package dev.trimtab.core.plan;
 import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.spec.FailbackSpec;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** Where users of a full target may go in one region: because it is overloaded, or to make room for others. */
 record Overflow(Situation situation, RegionId region, Planner.Refused refused) {
@@ -32,11 +33,15 @@ record Overflow(Situation situation, RegionId region, Planner.Refused refused) {
             return Ranking.NONE;
         }
         Guard guard = guard(full, refused, recovered);
+        // One approval begins the return of all CDNs that have not failed, so they divide the users by weight.
+        Predicate<Target> inUse = to -> to.in()
+                || to.returning()
+                || (recovered == Recovered.IF_APPROVED && to.returns().mayGainEarly());
         return new Destinations(situation, full.region(), refused)
                 .ranked(
                         to -> !to.equals(full) && !to.sorryPage() && guard.allows(to),
                         to -> to.healthy()
-                                && (to.in() || to.returning())
+                                && inUse.test(to)
                                 && SignalGate.errors(to).isEmpty());
     }
 

@@ -28,52 +28,49 @@ record Overloads(Situation situation, CapacityLimits limits, CapacityLimits room
     }
 
     /**
-     * The plan after users have left the targets that are above their limits. A CDN that failed recently gets one step at a time, unless
-     * the overload is {@link #urgent}. The other users go to healthy edges, or wait for its next step rather than go to a worse target.
+     * The plan after users have left the targets that are above their limits. A CDN that failed recently gets one step at a time, except
+     * from an {@link #urgent} overload. The other users go to healthy edges, or wait for its next step rather than go to a worse target.
      */
     Plan relieve(Refused refused, Plan plan, Recovered recovered, BiConsumer<RegionId, String> notes) {
+        StepLimits steps = situation.steps();
         Plan atOnce = asFarAsRoomAllows(refused, plan, recovered);
         List<Target> tooFast = gaining(plan, atOnce).stream()
-                .filter(this::takesSteps)
-                .filter(to -> to.shareIn(atOnce) > afterStepBp(to)
-                        || to.returns().gainPauseEnds().isPresent())
+                .filter(steps::limitsOverflowTo)
+                .filter(to -> to.shareIn(atOnce) > steps.nextBp(to)
+                        || steps.pauseEnds(to).isPresent())
                 .toList();
-        if (tooFast.isEmpty() || losing(plan, atOnce).anyMatch(this::urgent)) {
+        List<Target> losing = gaining(atOnce, plan);
+        if (tooFast.isEmpty() || losing.stream().allMatch(this::urgent)) {
             return atOnce;
         }
-        Optional<Instant> pauseEnds = tooFast.stream()
-                .flatMap(to -> to.returns().gainPauseEnds().stream())
-                .max(Instant::compareTo);
-        String next = pauseEnds
-                .map(end -> ", and the next one waits" + PlanReasons.until(end))
-                .orElse("");
-        tooFast.forEach(to ->
-                notes.accept(to.region(), to + " failed recently, so it takes users of a full CDN in steps" + next));
+        Optional<Instant> pauseEnds =
+                tooFast.stream().flatMap(to -> steps.pauseEnds(to).stream()).max(Instant::compareTo);
+
         // A running return takes these steps itself. Both in turn would move users of other regions back and forth.
         boolean waits = pauseEnds.isPresent()
                 || tooFast.stream()
                         .anyMatch(to -> to.returning() && to.returns().stepsNow());
-        CapacityLimits steps = limits;
+        CapacityLimits stepwise = limits;
         for (Target to : situation.allTargets()) {
-            if (takesSteps(to)) {
-                steps = steps.and(to, "step", waits ? to.heldBp() : afterStepBp(to));
-            } else if (!to.edge() || !to.in() || !to.faultless()) {
-                steps = steps.and(to, "step", to.shareIn(atOnce));
+            if (steps.limitsOverflowTo(to)) {
+                stepwise = stepwise.and(to, "step", waits ? to.heldBp() : steps.nextBp(to));
+            } else if (!to.edge() || !(to.in() || to.returns().mayGainEarly()) || !to.faultless()) {
+                stepwise = stepwise.and(to, "step", to.shareIn(atOnce));
             }
         }
-        return new Overloads(situation, limits, steps).asFarAsRoomAllows(refused, plan, recovered);
-    }
-
-    /** Whether it is an edge that failed recently. A single answer has no steps, and the end of a window would stop them halfway for a day. */
-    private boolean takesSteps(Target to) {
-        return !situation.oneAnswer()
-                && situation.failback().window().isEmpty()
-                && to.edge()
-                && (to.outOrReturningAfterFault() || (to.in() && to.justBack()));
-    }
-
-    private int afterStepBp(Target to) {
-        return to.heldBp() + situation.failback().stepMaxBp();
+        CapacityLimits urgent =
+                limits.only(limit -> losing.stream().anyMatch(from -> limit.appliesTo(from) && urgent(from)));
+        Plan first = new Overloads(situation, urgent, limits)
+                .asFarAsRoomAllows(refused.withFull(limits.exceeded(plan)), plan, recovered);
+        Plan limited = new Overloads(situation, limits, stepwise).asFarAsRoomAllows(refused, first, recovered);
+        String next = pauseEnds
+                .map(end -> ", and the next one waits" + PlanReasons.until(end))
+                .orElse("");
+        tooFast.stream()
+                .filter(to -> to.shareIn(limited) < to.shareIn(atOnce))
+                .forEach(to -> notes.accept(
+                        to.region(), to + " failed recently, so it takes users of a full CDN in steps" + next));
+        return limited;
     }
 
     /**
@@ -114,10 +111,6 @@ record Overloads(Situation situation, CapacityLimits limits, CapacityLimits room
         return situation.allTargets().stream()
                 .filter(to -> to.shareIn(after) > to.shareIn(before))
                 .toList();
-    }
-
-    private Stream<Target> losing(Plan before, Plan after) {
-        return situation.allTargets().stream().filter(from -> from.shareIn(after) < from.shareIn(before));
     }
 
     private Plan smallestRelief(Refused refused, Plan plan, Recovered recovered) {

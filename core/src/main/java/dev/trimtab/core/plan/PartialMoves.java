@@ -17,12 +17,6 @@ import java.util.stream.Stream;
 /** How many users leave a target that fails partly, is slow or whose contract ends, in one region, and where they go. */
 record PartialMoves(Situation situation, RegionId region, Planner.Refused refused) implements Departures {
 
-    /**
-     * Each further step away from a partly failing target is this many times the share moved so far. Half of all users then
-     * move in three writes instead of five.
-     */
-    private static final int STEP_TIMES = 2;
-
     /** For so long, a region may follow the step of another one. Its step restarts the pause of all regions. */
     private static final Duration CATCH_UP = Duration.ofMinutes(1);
 
@@ -37,23 +31,6 @@ record PartialMoves(Situation situation, RegionId region, Planner.Refused refuse
                     ? Optional.of(due)
                     : Departure.of(from, due.users().bp(), Ranking.NONE, () -> pause);
         });
-    }
-
-    /** Limits what a partial move gives a CDN in its hold-down. Its step depends on its own share, not on those of the others. */
-    static CapacityLimits withStepsInHoldDown(Situation situation, CapacityLimits limits) {
-        CapacityLimits all = limits;
-        for (Target to : situation.allTargets()) {
-            if (!situation.oneAnswer()
-                    && to.state() instanceof TargetState.Out out
-                    && !situation.reached(to.verdict().sameUseSince().plus(out.holdDown()))
-                    && to.remembered().afterFault()
-                    && !to.returns().pastHoldDown()
-                    && to.others().noneMatch(from -> undoesFailover(from, to))) {
-                int step = Math.max(situation.failback().stepMaxBp(), STEP_TIMES * to.heldBp());
-                all = all.and(to, "step during the hold-down", to.heldBp() + step);
-            }
-        }
-        return all;
     }
 
     /**
@@ -77,7 +54,7 @@ record PartialMoves(Situation situation, RegionId region, Planner.Refused refuse
             return false;
         }
         CapacityLimits limits =
-                withStepsInHoldDown(situation, situation.limits().andRulesOnShares());
+                situation.steps().forPartialMoves(situation.limits().andRulesOnShares());
         Allocation trial = new Allocation(situation, limits, situation.published());
         int movesBp = users.bp() - Users.sum(trial.move(List.of(users)));
         Plan after = trial.plan();
@@ -301,7 +278,7 @@ record PartialMoves(Situation situation, RegionId region, Planner.Refused refuse
         int configured = from.configuredBp();
         int step = from.others().anyMatch(to -> undoesFailover(from, to) && alternative(from, to))
                 ? held
-                : Math.max(situation.failback().stepMaxBp(), STEP_TIMES * movedBp(from));
+                : Math.max(situation.failback().stepMaxBp(), StepLimits.ERROR_STEP_TIMES * movedBp(from));
         int least = large ? Math.min(CapacityLimits.TRICKLE_BP, configured / 2) : configured / 2;
         return Math.max(Math.min(least, held), held - step);
     }
@@ -315,7 +292,7 @@ record PartialMoves(Situation situation, RegionId region, Planner.Refused refuse
      * Whether users need no steps, because only an outage of {@code to} has sent them back to many errors that they had left.
      * After a relapse, steps are safer.
      */
-    private static boolean undoesFailover(Target from, Target to) {
+    static boolean undoesFailover(Target from, Target to) {
         return from.state() instanceof TargetState.Away left
                 && to.state() instanceof TargetState.Out outage
                 && left.leftAt().isBefore(outage.since())

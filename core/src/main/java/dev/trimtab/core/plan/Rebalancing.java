@@ -164,20 +164,16 @@ record Rebalancing(Situation situation, CapacityLimits limits, Goals goals, BiCo
 
     /** Why a target gets no more users for a few minutes. */
     private Optional<String> pause(Target to) {
-        return pauseAfterReturn(to)
-                .map(end -> "the pause after a step of a return lasts" + until(end))
+        return pauseAfterStep(to)
+                .map(end -> "the pause after its last step lasts" + until(end))
                 .or(() -> pauseAfterFailover(to)
                         .map(end -> "it has failed in another region, so its room stays free" + until(end)));
     }
 
-    /** What the last step of a return left over waits like another step, if the CDN has recovered only recently. */
-    private Optional<Instant> pauseAfterReturn(Target to) {
-        return situation
-                .returnPauseEnds()
-                .filter(any -> !situation.reached(to.verdict()
-                                .sameUseSince()
-                                .plus(situation.failback().holdDownMax()))
-                        && !situation.anyStandsIn(to.region()));
+    /** What the last step left over waits like another step, if the CDN has recovered only recently. */
+    private Optional<Instant> pauseAfterStep(Target to) {
+        StepLimits steps = situation.steps();
+        return steps.pauseEnds(to).filter(any -> steps.failedRecently(to) && !situation.anyStandsIn(to.region()));
     }
 
     /** The room of a limited CDN that users have just left in another region is not refilled at once, because the outage may spread. */
@@ -245,7 +241,7 @@ record Rebalancing(Situation situation, CapacityLimits limits, Goals goals, BiCo
 
     /** Whether a difference from the weights is too small for a write of its own. */
     private boolean small(RegionId region, Shares before, Shares after, boolean limited) {
-        int least = limited || goals.pause().isPresent()
+        int least = limited || situation.steps().pauseWhileDisplaced().isPresent()
                 ? Math.min(CHANGE_MIN_BP, situation.failback().stepMaxBp())
                 : Goals.ROUNDING_BP;
         return before.equals(after)

@@ -112,36 +112,11 @@ final class ReturnConditions {
     private Optional<Instant> stepPauseEnds() {
         Optional<Instant> step =
                 Target.lastPauseEnds(situation.allTargets().stream().filter(this::pausesAfter));
-        return Stream.of(situation.usersMoveUntil(), step, pauseAfterOverloadStep())
+        // It may have taken users of a full CDN just before its hold-down ended.
+        Optional<Instant> own = situation.steps().pauseEnds(target).filter(any -> target.outOrReturningAfterFault());
+        return Stream.of(situation.usersMoveUntil(), step, own)
                 .flatMap(Optional::stream)
                 .max(Instant::compareTo);
-    }
-
-    /**
-     * It may have taken users of a full CDN just before its hold-down ended. A rebalancing after that end does not count, or frequent
-     * ones would hold the return for ever.
-     */
-    private Optional<Instant> pauseAfterOverloadStep() {
-        return situation
-                .changed()
-                .filter(last -> last.move() == Move.REBALANCE
-                        && target.outOrReturningAfterFault()
-                        && target.state()
-                                .returnsAt()
-                                .filter(last.at()::isBefore)
-                                .isPresent())
-                .flatMap(last -> gainPauseEnds());
-    }
-
-    /** The end of the pause after its last gain of users. Only steps of a return are remembered, so otherwise the last change counts. */
-    Optional<Instant> gainPauseEnds() {
-        return target.returning()
-                ? target.pauseEnds()
-                : situation
-                        .changed()
-                        .filter(last ->
-                                target.heldBp() > 0 && (last.move() == Move.REBALANCE || last.move() == Move.RETURN))
-                        .flatMap(last -> situation.pauseEnds(last.at()));
     }
 
     /** A partial move contains no step for other regions. They wait only if they could take the room that its next steps need. */

@@ -207,19 +207,10 @@ record ReturnSteps(Situation situation, CapacityLimits limits, Goals goals, BiCo
 
     /** The next share of a target whose users return. */
     private int step(Target to) {
-        if (situation.oneAnswer()) {
-            return Shares.WHOLE;
-        }
-        // A returning target has no users if its first step was withdrawn.
-        boolean first = (to.state() instanceof TargetState.Out
-                        && to.heldBp() < situation.failback().firstStepBp())
-                || (to.returning() && to.heldBp() == 0);
-        int next = Math.min(
-                goals.fullBp(to),
-                first
-                        ? situation.failback().firstStepBp()
-                        : to.heldBp() + situation.failback().stepMaxBp());
-        return Math.min(next, to.returns().limitByHealthBp());
+        int most = Math.min(goals.fullBp(to), to.returns().limitByHealthBp());
+        return situation.oneAnswer()
+                ? Shares.WHOLE
+                : Math.min(most, situation.steps().forReturnBp(to));
     }
 
     /**

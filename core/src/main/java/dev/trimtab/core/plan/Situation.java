@@ -627,6 +627,10 @@ public record Situation(
         return oneAnswer() ? CapacityLimits.Use.DIRECT : CapacityLimits.Use.NORMAL;
     }
 
+    StepLimits steps() {
+        return new StepLimits(this);
+    }
+
     public CapacityLimits limits() {
         return new CapacityLimits(this);
     }

@@ -6,13 +6,18 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
-/** What is remembered of a CDN in a region: its state, its relapses, how warm its cache is, whether it is slow, and its faults. */
+/**
+ * What is remembered of a CDN in a region: its state, its relapses, how warm its cache is, whether it is slow, and its faults.
+ *
+ * @param lastStep when it last gained users in a return or a rebalancing
+ */
 public record StateWithRelapses(
         TargetState state,
         TargetState.Relapses relapses,
         Cache cache,
         Optional<Slowness> slowness,
-        OngoingFaults faults) {
+        OngoingFaults faults,
+        Optional<Instant> lastStep) {
     public static final StateWithRelapses IN = new StateWithRelapses(new TargetState.In(), TargetState.Relapses.NONE);
 
     /** With a warm cache, and not slow. */
@@ -22,7 +27,8 @@ public record StateWithRelapses(
                 relapses,
                 Cache.WARM,
                 Optional.empty(),
-                OngoingFaults.failing(state.out().flatMap(TargetState.Out::impliedFault)));
+                OngoingFaults.failing(state.out().flatMap(TargetState.Out::impliedFault)),
+                Optional.empty());
     }
 
     /**
@@ -88,23 +94,27 @@ public record StateWithRelapses(
     }
 
     public StateWithRelapses with(TargetState next) {
-        return new StateWithRelapses(next, relapses, cache, slowness, faults);
+        return new StateWithRelapses(next, relapses, cache, slowness, faults, lastStep);
     }
 
     StateWithRelapses with(TargetState.Relapses next) {
-        return new StateWithRelapses(state, next, cache, slowness, faults);
+        return new StateWithRelapses(state, next, cache, slowness, faults, lastStep);
     }
 
     public StateWithRelapses with(Cache next) {
-        return new StateWithRelapses(state, relapses, next, slowness, faults);
+        return new StateWithRelapses(state, relapses, next, slowness, faults, lastStep);
     }
 
     StateWithRelapses withSlowness(Optional<Slowness> next) {
-        return next.equals(slowness) ? this : new StateWithRelapses(state, relapses, cache, next, faults);
+        return next.equals(slowness) ? this : new StateWithRelapses(state, relapses, cache, next, faults, lastStep);
+    }
+
+    public StateWithRelapses withLastStep(Instant at) {
+        return new StateWithRelapses(state, relapses, cache, slowness, faults, Optional.of(at));
     }
 
     public StateWithRelapses with(OngoingFaults next) {
-        return next.equals(faults) ? this : new StateWithRelapses(state, relapses, cache, slowness, next);
+        return next.equals(faults) ? this : new StateWithRelapses(state, relapses, cache, slowness, next, lastStep);
     }
 
     /** Corrects times that are later than {@code now}, because the clock was ahead when they were noted. */
@@ -118,7 +128,8 @@ public record StateWithRelapses(
                 relapses.upTo(now),
                 cache.upTo(now),
                 slowness.map(slow -> slow.upTo(now)),
-                faults.upTo(now));
+                faults.upTo(now),
+                lastStep.map(at -> ClockSkewGuard.happened(at, now)));
         return past.equals(this) ? this : past;
     }
 }

@@ -39,7 +39,8 @@ public final class TargetMemory {
         TargetMemory memory = new TargetMemory(situation, accepted);
         TreeMap<TargetStates.Key, StateWithRelapses> changed = new TreeMap<>();
         for (Target target : situation.allTargets()) {
-            StateWithRelapses next = withSlowness(target, memory.withCache(target, memory.next(target)))
+            StateWithRelapses next = withSlowness(
+                            target, memory.withCache(target, memory.withLastStep(target, memory.next(target))))
                     .with(memory.faults(target));
             if (!next.equals(situation.targetStates().byRegionAndCdn().get(target.key()))) {
                 changed.put(target.key(), next);
@@ -83,6 +84,12 @@ public final class TargetMemory {
         return target.verdict().state().fails() && last.nearlyAllFailed()
                 ? before.or(() -> Optional.of(now))
                 : before.filter(any -> last.probes() == 0 || 2 * last.failed() > last.probes());
+    }
+
+    private StateWithRelapses withLastStep(Target target, StateWithRelapses next) {
+        boolean steps = accepted.filter(moves -> moves.why() == Why.RETURN || moves.why() == Why.REBALANCE)
+                .isPresent();
+        return steps && afterBp(target) > target.heldBp() ? next.withLastStep(now) : next;
     }
 
     private static StateWithRelapses withSlowness(Target target, StateWithRelapses next) {
@@ -162,11 +169,13 @@ public final class TargetMemory {
      * unfinished return or a single answer. A slow CDN counts only from half of its share down, where a partial move would end.
      */
     private boolean keptSmall(Target target) {
-        int configured = target.configuredBp();
         return target.is(Verdict.State.DEGRADED)
                 && (target.heldBp() > 0 || dueForUsers(target))
                 && afterBp(target) == target.heldBp()
-                && target.heldBp() <= (target.failsPartly() ? configured - Goals.ROUNDING_BP : configured / 2)
+                && target.heldBp()
+                        <= (target.failsPartly()
+                                ? target.configuredBp() - Goals.ROUNDING_BP
+                                : target.configuredBp() / 2)
                 && wouldLoseUsers(target)
                 && !situation.limits().full(target);
     }
@@ -366,6 +375,8 @@ public final class TargetMemory {
                 remembered.with(new TargetState.Eased(step.capBp(), at, step.holdDown(), step.cleanSince()));
             default -> remembered;
         });
+        states.replaceAll((key, remembered) ->
+                remembered.lastStep().filter(moves).isPresent() ? remembered.withLastStep(at) : remembered);
         return new TargetStates(states);
     }
 

@@ -35,6 +35,30 @@ class HoldDownTest {
     }
 
     @Test
+    void an_edge_whose_users_could_not_leave_its_outage_gains_more_in_steps() {
+        bench.edge(A, 50);
+        bench.edge(B, 50);
+        bench.round();
+        bench.says(ORIGIN, State.UNHEALTHY, 1);
+        bench.says(A, State.UNHEALTHY, 1);
+        bench.says(B, State.UNHEALTHY, 1);
+        bench.after(Duration.ofMinutes(1));
+        bench.says(A, State.HEALTHY, 0);
+        bench.says(B, State.HEALTHY, 0);
+        bench.after(Duration.ofMinutes(1));
+
+        bench.edge(A, 450);
+        bench.after(Duration.ofMinutes(4));
+        assertThat(bench.share(A)).isEqualTo(6_000);
+
+        bench.after(Duration.ofMinutes(2));
+        assertThat(bench.share(A)).isEqualTo(7_000);
+
+        bench.after(Duration.ofMinutes(15));
+        assertThat(bench.share(A)).as("one hold-down after the outage").isEqualTo(9_000);
+    }
+
+    @Test
     void users_on_a_healthy_origin_stay_there_while_an_edge_flaps() {
         originCarries(Shares.WHOLE);
         bench.says(B, State.UNHEALTHY, 1);
