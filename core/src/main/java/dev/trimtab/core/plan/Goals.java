@@ -108,7 +108,11 @@ final class Goals {
     }
 
     private boolean hasSurplus(Target target) {
-        return target.heldBp() >= target.configuredBp() && target.heldBp() > target.shareIn(shares().plan());
+        return target.heldBp() >= target.configuredBp() && aboveGoal(target);
+    }
+
+    private boolean aboveGoal(Target target) {
+        return target.heldBp() > target.shareIn(shares().plan());
     }
 
     /** Whether a custom rule leaves no room for the next step of its return, while users wait on an origin or a standby. */
@@ -228,7 +232,7 @@ final class Goals {
                         "it has more errors than the target that they would leave")
                 : slowerThanStandby(to)
                         .map(why -> Cap.at(to.configuredBp(), why))
-                        .orElseGet(() -> steps.byWeight(to));
+                        .orElseGet(() -> steps.byWeight(to, this::aboveGoal));
         return SignalGate.errors(to)
                 .map(why -> most.orLess(Cap.at(to.heldBp() + strandedBp(to), why)))
                 .orElse(most);
@@ -237,7 +241,7 @@ final class Goals {
     /** Holds a CDN with errors in the first minutes after a start of the controller: there are too few probes for the verdict DEGRADED. */
     private Optional<String> errorsSinceStart(Target to) {
         // Users of an origin, a standby or a CDN with errors do not wait.
-        Predicate<Target> betterOff = from -> from.heldBp() > from.shareIn(shares().plan())
+        Predicate<Target> betterOff = from -> aboveGoal(from)
                 && (from.standsIn() || !from.healthy() || TargetComparison.errorsInShortHistory(from.verdict()));
         if (!TargetComparison.errorsInShortHistory(to.verdict()) || to.others().anyMatch(betterOff)) {
             return Optional.empty();
@@ -281,11 +285,7 @@ final class Goals {
 
     /** Whether users are away from a target, and this one has more errors than one that would give it users. */
     private boolean worseForDisplaced(Target to) {
-        return anyAway(to)
-                && to.others()
-                        .anyMatch(from -> from.usable()
-                                && hasMoreErrors(to, from)
-                                && from.heldBp() > from.shareIn(shares().plan()));
+        return anyAway(to) && to.others().anyMatch(from -> from.usable() && hasMoreErrors(to, from) && aboveGoal(from));
     }
 
     /** Errors of earlier minutes keep no users on an origin, and on a standby only while it has none. */

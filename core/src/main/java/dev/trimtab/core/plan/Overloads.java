@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
-import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
+import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 
 /**
@@ -27,10 +27,7 @@ record Overloads(Situation situation, CapacityLimits limits, CapacityLimits room
         this(situation, limits, limits);
     }
 
-    /**
-     * The plan after users have left the targets that are above their limits. A CDN that failed recently gets one step at a time, except
-     * from an {@link #urgent} overload. The other users go to healthy edges, or wait for its next step rather than go to a worse target.
-     */
+    /** The plan after users have left the targets that are above their limits. */
     Plan relieve(Refused refused, Plan plan, Recovered recovered, BiConsumer<RegionId, String> notes) {
         StepLimits steps = situation.steps();
         Plan atOnce = asFarAsRoomAllows(refused, plan, recovered);
@@ -39,38 +36,52 @@ record Overloads(Situation situation, CapacityLimits limits, CapacityLimits room
                 .filter(to -> to.shareIn(atOnce) > steps.nextBp(to)
                         || steps.pauseEnds(to).isPresent())
                 .toList();
-        List<Target> losing = gaining(atOnce, plan);
-        if (tooFast.isEmpty() || losing.stream().allMatch(this::urgent)) {
-            return atOnce;
-        }
         Optional<Instant> pauseEnds =
                 tooFast.stream().flatMap(to -> steps.pauseEnds(to).stream()).max(Instant::compareTo);
-
         // A running return takes these steps itself. Both in turn would move users of other regions back and forth.
         boolean waits = pauseEnds.isPresent()
                 || tooFast.stream()
                         .anyMatch(to -> to.returning() && to.returns().stepsNow());
+        Plan next = tooFast.isEmpty()
+                ? atOnce
+                : withoutUrgentOverloads(refused, plan, atOnce, recovered)
+                        .map(rest -> inSteps(atOnce, to -> waits ? to.heldBp() : steps.nextBp(to))
+                                .asFarAsRoomAllows(refused, rest, recovered))
+                        .orElse(atOnce);
+        String pause = pauseEnds
+                .map(end -> ", and the next one waits" + PlanReasons.until(end))
+                .orElse("");
+        tooFast.stream()
+                .filter(to -> to.shareIn(next) < to.shareIn(atOnce))
+                .forEach(to -> notes.accept(
+                        to.region(), to + " failed recently, so it takes users of a full CDN in steps" + pause));
+        losing(plan, next)
+                .filter(from -> limits.exceeded(plan).stream().noneMatch(limit -> limit.appliesTo(from)))
+                .forEach(
+                        from -> notes.accept(from.region(), "users make room on " + from + " for those of a full CDN"));
+        return next;
+    }
+
+    /** The plan after the {@link #urgent} overloads have ended. Empty if they do not: the other moves may then free the room that they need. */
+    private Optional<Plan> withoutUrgentOverloads(Refused refused, Plan plan, Plan atOnce, Recovered recovered) {
+        CapacityLimits urgent = limits.only(
+                limit -> losing(plan, atOnce).filter(limit::appliesTo).anyMatch(this::urgent));
+        Plan next = new Overloads(situation, urgent, limits)
+                .asFarAsRoomAllows(refused.withFull(limits.exceeded(plan)), plan, recovered);
+        return Optional.of(next).filter(urgent::allow);
+    }
+
+    /** With one step for each CDN that failed recently. The other users go to healthy edges, or wait rather than go to a worse target. */
+    private Overloads inSteps(Plan atOnce, ToIntFunction<Target> afterStepBp) {
         CapacityLimits stepwise = limits;
         for (Target to : situation.allTargets()) {
-            if (steps.limitsOverflowTo(to)) {
-                stepwise = stepwise.and(to, "step", waits ? to.heldBp() : steps.nextBp(to));
+            if (situation.steps().limitsOverflowTo(to)) {
+                stepwise = stepwise.and(to, "step", afterStepBp.applyAsInt(to));
             } else if (!to.edge() || !(to.in() || to.returns().mayGainEarly()) || !to.faultless()) {
                 stepwise = stepwise.and(to, "step", to.shareIn(atOnce));
             }
         }
-        CapacityLimits urgent =
-                limits.only(limit -> losing.stream().anyMatch(from -> limit.appliesTo(from) && urgent(from)));
-        Plan first = new Overloads(situation, urgent, limits)
-                .asFarAsRoomAllows(refused.withFull(limits.exceeded(plan)), plan, recovered);
-        Plan limited = new Overloads(situation, limits, stepwise).asFarAsRoomAllows(refused, first, recovered);
-        String next = pauseEnds
-                .map(end -> ", and the next one waits" + PlanReasons.until(end))
-                .orElse("");
-        tooFast.stream()
-                .filter(to -> to.shareIn(limited) < to.shareIn(atOnce))
-                .forEach(to -> notes.accept(
-                        to.region(), to + " failed recently, so it takes users of a full CDN in steps" + next));
-        return limited;
+        return new Overloads(situation, limits, stepwise);
     }
 
     /**
@@ -113,6 +124,10 @@ record Overloads(Situation situation, CapacityLimits limits, CapacityLimits room
                 .toList();
     }
 
+    private Stream<Target> losing(Plan before, Plan after) {
+        return situation.allTargets().stream().filter(from -> from.shareIn(after) < from.shareIn(before));
+    }
+
     private Plan smallestRelief(Refused refused, Plan plan, Recovered recovered) {
         List<CapacityLimits.Limit> exceeded = limits.exceeded(plan);
         Refused full = refused.withFull(exceeded);
@@ -122,7 +137,9 @@ record Overloads(Situation situation, CapacityLimits limits, CapacityLimits room
         int originPercent = leastPercent(
                 exceeded.stream().filter(CapacityLimits.Limit::origin).toList(),
                 percent -> shedding(full, plan, recovered, new Extra(edgePercent, percent)));
-        Plan best = exceeded.isEmpty() ? plan : shedding(full, plan, recovered, new Extra(edgePercent, originPercent));
+        Plan best = exceeded.isEmpty()
+                ? plan
+                : withRoomMade(full, shedding(full, plan, recovered, new Extra(edgePercent, originPercent)), recovered);
         return limits.excess(exceeded, best) < limits.excess(exceeded, plan) ? best : plan;
     }
 
@@ -164,23 +181,27 @@ record Overloads(Situation situation, CapacityLimits limits, CapacityLimits room
         allocation
                 .move(overflow(full, plan, recovered, extra))
                 .forEach(left -> allocation.reduceOverload(withoutBackAndForth(left)));
-        if (allocation.fillsOrigin() && !limits.allow(plan)) {
-            makeRoomAtOrigin(allocation, full, recovered);
-        }
+
         return allocation.plan();
     }
 
-    /** The origin's own users make room for the cache misses of an edge's remaining excess. Both go only to edges without errors. */
-    private void makeRoomAtOrigin(Allocation allocation, Refused full, Recovered recovered) {
+    /** Users of full edges and origins make room for an edge's remaining excess, or for its cache misses. All go only to edges without errors. */
+    private Plan withRoomMade(Refused full, Plan plan, Recovered recovered) {
+        if (limits.allow(plan)) {
+            return plan;
+        }
         Predicate<Target> works = to -> to.edge() && !to.anySignOfErrors();
-        List<Users> waiting = overflow(full, allocation.plan(), recovered, Extra.NONE).stream()
+        List<Users> waiting = overflow(full, plan, recovered, Extra.NONE).stream()
                 .filter(users -> users.source().edge())
                 .map(users -> users.onlyTo(works))
+                .filter(Users::mayMove)
                 .toList();
-        Function<Target, Ranking> fromOrigins = from -> from.edge()
-                ? Ranking.NONE
-                : Overflow.insteadOf(from, full, recovered).only(works);
-        new RoomMakers(situation, fromOrigins).move(allocation, waiting);
+        Allocation allocation = new Allocation(situation, room.and(full.shortening()), plan);
+        new RoomMakers(
+                        situation,
+                        from -> Overflow.insteadOf(from, full, recovered).only(works))
+                .move(allocation, waiting);
+        return allocation.plan();
     }
 
     /** Only a huge overload sends users to a less preferred target. Otherwise the weights would bring them back whenever the demand falls. */

@@ -164,16 +164,13 @@ record Rebalancing(Situation situation, CapacityLimits limits, Goals goals, BiCo
 
     /** Why a target gets no more users for a few minutes. */
     private Optional<String> pause(Target to) {
-        return pauseAfterStep(to)
+        return situation
+                .steps()
+                .pauseAfterRecoveryEnds(to)
+                .filter(any -> !situation.anyStandsIn(to.region()))
                 .map(end -> "the pause after its last step lasts" + until(end))
                 .or(() -> pauseAfterFailover(to)
                         .map(end -> "it has failed in another region, so its room stays free" + until(end)));
-    }
-
-    /** What the last step left over waits like another step, if the CDN has recovered only recently. */
-    private Optional<Instant> pauseAfterStep(Target to) {
-        StepLimits steps = situation.steps();
-        return steps.pauseEnds(to).filter(any -> steps.failedRecently(to) && !situation.anyStandsIn(to.region()));
     }
 
     /** The room of a limited CDN that users have just left in another region is not refilled at once, because the outage may spread. */

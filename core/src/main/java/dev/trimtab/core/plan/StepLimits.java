@@ -10,10 +10,10 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * How many users a CDN that they had left may gain in one write. The worse off they are, the larger the step:
+ * How many users a CDN that has failed, or had none, may gain in one write. The worse off they are, the larger the step:
  *
  * <ul>
- *   <li>{@code stepMax} in a return, from an overloaded edge, and beyond the CDN's own share while others are away;
+ *   <li>{@code stepMax} in a return, from an overloaded edge, and by weight;
  *   <li>twice the CDN's share from a target that fails partly;
  *   <li>no limit in a failover, a drain or a pin, or where a provider holds one answer.
  * </ul>
@@ -27,9 +27,15 @@ record StepLimits(Situation situation) {
         return to.returning() ? to.pauseEnds() : to.remembered().lastStep().flatMap(situation::pauseEnds);
     }
 
-    /** Whether another failure would be a relapse, or would be one if its users had been able to leave. */
-    boolean failedRecently(Target to) {
-        return to.justBack() || recoveredWithin(failback().holdDownMax(), to);
+    /** The end of the pause after the last step of a CDN that has recovered, whether its users had left or not. */
+    Optional<Instant> pauseAfterRecoveryEnds(Target to) {
+        return pauseEnds(to)
+                .filter(any -> to.justBack() || recoveredWithin(failback().holdDownMax(), to));
+    }
+
+    /** Whether it would be in its hold-down if its users had been able to leave. No return has proven it then. */
+    private boolean skippedHoldDown(Target target) {
+        return target.in() && recoveredWithin(failback().holdDown(), target);
     }
 
     private boolean recoveredWithin(Duration time, Target to) {
@@ -60,7 +66,7 @@ record StepLimits(Situation situation) {
         return !situation.oneAnswer()
                 && failback().window().isEmpty()
                 && to.edge()
-                && (to.outOrReturningAfterFault() || (to.in() && failedRecently(to)));
+                && (to.outOrReturningAfterFault() || (to.in() && to.justBack()) || skippedHoldDown(to));
     }
 
     /** Adds limits for a partial move to CDNs in their hold-down. Each step depends on the CDN's own share, not on those of the others. */
@@ -82,26 +88,32 @@ record StepLimits(Situation situation) {
 
     // ---- moves by weight
 
-    /** The largest share that a target in use may get by its weight. */
-    Cap byWeight(Target to) {
-        Cap most = new Cap(whileOthersAreAwayBp(to), pauseWhileDisplaced());
+    /**
+     * The largest share that a target in use may get by its weight.
+     *
+     * @param losing whether a target would give it users
+     */
+    Cap byWeight(Target to, Predicate<Target> losing) {
+        Cap most = new Cap(beyondOwnShareBp(to), pauseWhileDisplaced());
+        Predicate<Target> canWait = from -> from.edge()
+                && from.faultless()
+                && !TargetComparison.hasErrors(from.verdict())
+                && !skippedHoldDown(from);
         if (situation.oneAnswer()
-                || !recoveredWithin(failback().holdDown(), to)
-                || situation.originStandsIn(to.region())) {
+                || !skippedHoldDown(to)
+                || !to.others().filter(losing).allMatch(canWait)) {
             return most;
         }
-        // Its users could not leave, as during a freeze. So it had no hold-down, and no return has proven it.
-        Optional<Instant> pause = pauseEnds(to);
-        String why = "it failed recently, and its next step waits"
-                + pause.map(PlanReasons::until).orElse("");
-        return most.orLess(pause.isPresent() ? Cap.at(to.heldBp(), why) : new Cap(nextBp(to), Optional.empty()));
+        return most.orLess(pauseEnds(to)
+                .map(end -> Cap.at(to.heldBp(), "it failed recently, and its next step waits" + PlanReasons.until(end)))
+                .orElse(new Cap(nextBp(to), Optional.empty())));
     }
 
     /**
-     * A return proves only the configured share, so its steps go on for the users of other targets. Each may
-     * double the share, unless another failure would be a relapse.
+     * A return proves only the configured share, so its steps go on for the users of other targets. Each may double the share, unless
+     * another failure would be a relapse.
      */
-    private int whileOthersAreAwayBp(Target to) {
+    private int beyondOwnShareBp(Target to) {
         boolean justBack = to.justBack();
         if (situation.oneAnswer() || !(justBack || followsSteps(to)) || !usersDisplaced()) {
             return Shares.WHOLE;

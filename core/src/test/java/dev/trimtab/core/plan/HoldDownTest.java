@@ -41,7 +41,7 @@ class HoldDownTest {
         bench.round();
         bench.says(ORIGIN, State.UNHEALTHY, 1);
         bench.says(A, State.UNHEALTHY, 1);
-        bench.says(B, State.UNHEALTHY, 1);
+        bench.says(B, State.UNKNOWN, 0);
         bench.after(Duration.ofMinutes(1));
         bench.says(A, State.HEALTHY, 0);
         bench.says(B, State.HEALTHY, 0);

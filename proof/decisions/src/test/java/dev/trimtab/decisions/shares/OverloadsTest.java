@@ -691,4 +691,26 @@ class OverloadsTest {
                 .last()
                 .matches(write -> write.bp().get("a") == 2_000);
     }
+
+    @Test
+    void another_region_makes_room_for_the_users_of_a_full_edge() {
+        String text = """
+                region us 50%
+                edge a weight=20
+                edge b weight=40
+                edge c weight=40 capacity=45%
+                1m drain d a us until 3h
+                5m capacity b 10%
+                end 30m
+                """;
+        var trace = run("region default 50%\n" + text);
+
+        assertThat(lastSharesIn("us", text).get("b")).isLessThanOrEqualTo(2_000);
+        assertThat(trace.shares().stream()
+                        .map(write -> write.t())
+                        .filter(t -> t >= 300)
+                        .distinct())
+                .hasSizeLessThanOrEqualTo(3);
+        assertThat(trace.why().toString()).contains("users make room on c for those of a full CDN");
+    }
 }

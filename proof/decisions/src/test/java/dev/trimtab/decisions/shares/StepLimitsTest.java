@@ -9,6 +9,8 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** How fast a CDN that failed gains users who are served where they are. */
 @Tag("slow")
@@ -52,19 +54,17 @@ class StepLimitsTest {
         assertThat(sharesOfA(OUTAGE_IN_FREEZE + "6m fail b 100% *\nend 7m")).containsExactly(2_000, 10_000);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"3m fail b 15% *", "3m signal b 10%", "2m fail b 100% *\n3m fail b 0% *"})
+    void after_such_an_outage_the_users_of_a_cdn_that_is_no_better_do_not_wait(String fault) {
+        assertThat(lastShares(OUTAGE_IN_FREEZE + fault + "\n6m weight b 0\nend 7m"))
+                .containsOnlyKeys("a");
+    }
+
     @Test
     void after_such_an_outage_the_users_of_an_origin_do_not_wait() {
-        assertThat(lastShares("""
-                edge a weight=50 capacity=50%
-                edge b weight=50
-                origin o
-                1m drain d b * until 1h
-                2m freeze f everything until 6m
-                3m fail a 100% *
-                4m fail a 0% *
-                7m capacity a 100%
-                end 8m
-                """)).containsOnlyKeys("a");
+        assertThat(lastShares(OUTAGE_IN_FREEZE.replace("edge b", "origin o") + "6m weight o 0\nend 7m"))
+                .containsOnlyKeys("a");
     }
 
     @Test
@@ -139,18 +139,5 @@ class StepLimitsTest {
                 5m approve
                 end 20m
                 """)).containsExactly(2_500, 0, 2_000, 2_333, 2_500);
-    }
-
-    @Test
-    void a_return_that_relieves_a_full_edge_may_use_the_changes_for_overloads() {
-        assertThat(lastShares("""
-                settings default changesPerHour=9
-                edge a weight=60
-                edge b weight=40
-                1m fail a 100% *
-                2m fail a 0% *
-                24m capacity b 60%
-                end 38m
-                """)).containsEntry("a", 3_100);
     }
 }
