@@ -84,6 +84,16 @@ record GoalShares(Situation situation, Plan plan, boolean limited, boolean enoug
                         .noneMatch(to -> to.weight() == 0 && to.shareIn(plan) > to.shareIn(other.plan));
     }
 
+    /**
+     * Whether the reserve below the limits stays free on the way to this goal. Otherwise users of other regions would have to free it,
+     * write after write. It is used only where even the shares without faults need it.
+     */
+    boolean keepsReserve() {
+        CapacityLimits limits = situation.limits();
+        return limits.exceeded(plan).isEmpty()
+                || limits.exceeded(repaired(situation, plan).plan).isEmpty();
+    }
+
     /** As if every target worked and none was drained. */
     static GoalShares repaired(Situation situation, Plan base) {
         return assumed(situation, situation.repaired(), base, Refused.NOTHING, none -> 0);

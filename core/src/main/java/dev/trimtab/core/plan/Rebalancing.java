@@ -36,17 +36,6 @@ record Rebalancing(Situation situation, CapacityLimits limits, Goals goals, BiCo
     /** A smaller change is written if it takes this part of its load from a full edge. For a small CDN, a few users are many. */
     private static final double OVERLOAD_MIN = 0.04;
 
-    /**
-     * Whether the reserve below the limits stays free on the way to a goal. Otherwise users of other regions would have to free it,
-     * write after write. It is used only where even the shares without faults need it.
-     */
-    private boolean keepsReserve(GoalShares towards) {
-        return limits.exceeded(towards.plan()).isEmpty()
-                || limits.exceeded(
-                                GoalShares.repaired(situation, towards.plan()).plan())
-                        .isEmpty();
-    }
-
     Optional<Proposal> propose(Refused refused) {
         Plan same = situation.published();
 
@@ -75,7 +64,7 @@ record Rebalancing(Situation situation, CapacityLimits limits, Goals goals, BiCo
         double part = rules.isEmpty()
                 ? goals.part(same, byWeight, situation.use())
                 : limits.and(rules).fit(same, byWeight, situation.use()).part();
-        if (keepsReserve(reachable)) {
+        if (reachable.keepsReserve()) {
             part = Math.min(part, goals.part(same, byWeight, CapacityLimits.Use.LASTING));
         }
         Plan weighted = same.toward(byWeight, part);

@@ -42,11 +42,12 @@ record ReturnSteps(Situation situation, CapacityLimits limits, Goals goals, BiCo
                 to -> refused.refuses(to) ? 0 : goals.cap(to).bp();
         Plan together = stepSparingFullEdges(base, allowed, growing, others);
         Plan next = heldByOrigin(base, together) ? stepAtFullOrigin(base, allowed, growing) : together;
-        // A CDN in its reserve gets users back only if others leave it, or if the goal needs the reserve.
+        // A CDN in its reserve gets users back only if others leave it, or if the shares without faults need the
+        // reserve.
         for (CapacityLimits.Limit limit : limits.exceeded(base)) {
             List<Target> held = growing.stream().filter(limit::appliesTo).toList();
-            double tolerated =
-                    Math.max(limit.load(base), limit.load(goals.shares().plan())) + Goals.ROUNDING_BP;
+            Plan needed = goals.shares().keepsReserve() ? base : goals.shares().plan();
+            double tolerated = Math.max(limit.load(base), limit.load(needed)) + Goals.ROUNDING_BP;
             if (!held.isEmpty() && (!limit.allows(base) || limit.load(next) > tolerated)) {
                 return withoutFull(refused, which, limit, held);
             }
