@@ -86,7 +86,7 @@ record GoalShares(Situation situation, Plan plan, boolean limited, boolean enoug
 
     /**
      * Whether the reserve below the limits stays free on the way to this goal. Otherwise users of other regions would have to free it,
-     * write after write. It is used only where even the shares without faults need it.
+     * write after write. False only if both this goal and the shares without faults need the reserve.
      */
     boolean keepsReserve() {
         CapacityLimits limits = situation.limits();

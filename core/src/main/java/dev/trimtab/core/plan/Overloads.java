@@ -27,7 +27,10 @@ record Overloads(Situation situation, CapacityLimits limits, CapacityLimits room
         this(situation, limits, limits);
     }
 
-    /** The plan after users have left the targets that are above their limits. */
+    /**
+     * The plan after users have left the targets that are above their limits. A CDN that failed recently gets one step at a time, except
+     * from an {@link #urgent} overload. While one of those remains, no steps apply: the other moves may free the room that it needs.
+     */
     Plan relieve(Refused refused, Plan plan, Recovered recovered, BiConsumer<RegionId, String> notes) {
         StepLimits steps = situation.steps();
         Plan atOnce = asFarAsRoomAllows(refused, plan, recovered);
@@ -62,7 +65,7 @@ record Overloads(Situation situation, CapacityLimits limits, CapacityLimits room
         return next;
     }
 
-    /** The plan after the {@link #urgent} overloads have ended. Empty if they do not: the other moves may then free the room that they need. */
+    /** The plan after the {@link #urgent} overloads have ended; empty if one remains. */
     private Optional<Plan> withoutUrgentOverloads(Refused refused, Plan plan, Plan atOnce, Recovered recovered) {
         CapacityLimits urgent = limits.only(
                 limit -> losing(plan, atOnce).filter(limit::appliesTo).anyMatch(this::urgent));
@@ -197,9 +200,11 @@ record Overloads(Situation situation, CapacityLimits limits, CapacityLimits room
                 .filter(Users::mayMove)
                 .toList();
         Allocation allocation = new Allocation(situation, room.and(full.shortening()), plan);
+        // Users of an edge are well served, so they go only to an equal one.
+        Predicate<Target> sound = to -> to.faultless() && !to.reduced() && !TargetComparison.hasErrors(to.verdict());
         new RoomMakers(
                         situation,
-                        from -> Overflow.insteadOf(from, full, recovered).only(works))
+                        from -> Overflow.insteadOf(from, full, recovered).only(from.edge() ? works.and(sound) : works))
                 .move(allocation, waiting);
         return allocation.plan();
     }

@@ -42,11 +42,10 @@ record ReturnSteps(Situation situation, CapacityLimits limits, Goals goals, BiCo
                 to -> refused.refuses(to) ? 0 : goals.cap(to).bp();
         Plan together = stepSparingFullEdges(base, allowed, growing, others);
         Plan next = heldByOrigin(base, together) ? stepAtFullOrigin(base, allowed, growing) : together;
-        // A CDN in its reserve gets users back only if others leave it, or if the shares without faults need the
-        // reserve.
+        // A CDN in its reserve gets users back only if others leave it, or if the goal needs the reserve.
         for (CapacityLimits.Limit limit : limits.exceeded(base)) {
             List<Target> held = growing.stream().filter(limit::appliesTo).toList();
-            Plan needed = goals.shares().keepsReserve() ? base : goals.shares().plan();
+            Plan needed = mayUseReserve(base, next) ? goals.shares().plan() : base;
             double tolerated = Math.max(limit.load(base), limit.load(needed)) + Goals.ROUNDING_BP;
             if (!held.isEmpty() && (!limit.allows(base) || limit.load(next) > tolerated)) {
                 return withoutFull(refused, which, limit, held);
@@ -76,6 +75,13 @@ record ReturnSteps(Situation situation, CapacityLimits limits, Goals goals, BiCo
                 to -> to + " returns in steps, this step to " + Shares.percent(to.shareIn(plan)) + " of "
                         + Shares.percent(goals.fullBp(to)) + asks);
         return Proposal.of(situation, Why.RETURN, base, plan, begins);
+    }
+
+    /** A rebalancing would free the reserve again, unless the step takes users off an overloaded target. */
+    private boolean mayUseReserve(Plan base, Plan step) {
+        return !goals.shares().keepsReserve()
+                || limits.overloadBp(CapacityLimits.basisPoints(step))
+                        < limits.overloadBp(CapacityLimits.basisPoints(base)) - CapacityLimits.ROUNDING_BP;
     }
 
     /** The first percent may use the headroom of an origin. */

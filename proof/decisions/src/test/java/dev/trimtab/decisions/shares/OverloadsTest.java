@@ -713,4 +713,37 @@ class OverloadsTest {
                 .hasSizeLessThanOrEqualTo(3);
         assertThat(trace.why().toString()).contains("users make room on c for those of a full CDN");
     }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"fail a 8% default", "slow a 800% default"})
+    void no_region_makes_that_room_on_a_cdn_that_its_users_have_left(String fault) {
+        assertThat(lastSharesIn("default", """
+                region us 50%%
+                edge a weight=20
+                edge b weight=default:0,us:40
+                edge c weight=40 capacity=58%%
+                1m drain d a us until 3h
+                2m %s
+                40m capacity b 24%%
+                end 40m20s
+                """.formatted(fault)).get("a")).isLessThan(3_000);
+    }
+
+    @Test
+    void a_return_uses_a_reserve_to_end_an_overload() {
+        assertThat(run("""
+                region default 90%
+                region us 10%
+                edge a weight=70
+                edge b weight=30 capacity=95%
+                edge c weight=default:0,us:10 capacity=20%
+                30s demand 101%
+                1m fail b 100% us
+                1m drain e c default until 3h
+                2m drain d a * until 3h
+                4m fail b 0% us
+                10m capacity c 7%
+                end 50m
+                """).shares().getLast().bp().get("c")).isLessThan(7_000);
+    }
 }
