@@ -27,11 +27,22 @@ record Overloads(Situation situation, CapacityLimits limits, CapacityLimits room
         this(situation, limits, limits);
     }
 
-    /**
-     * The plan after users have left the targets that are above their limits. A CDN that failed recently gets one step at a time, except
-     * from an {@link #urgent} overload. While one of those remains, no steps apply: the other moves may free the room that it needs.
-     */
+    /** The plan after users have left the targets that are above their limits. */
     Plan relieve(Refused refused, Plan plan, Recovered recovered, BiConsumer<RegionId, String> notes) {
+        Plan next = inSteps(refused, plan, recovered, notes);
+        List<CapacityLimits.Limit> exceeded = limits.exceeded(plan);
+        losing(plan, next)
+                .filter(from -> exceeded.stream().noneMatch(limit -> limit.appliesTo(from)))
+                .forEach(
+                        from -> notes.accept(from.region(), "users make room on " + from + " for those of a full CDN"));
+        return next;
+    }
+
+    /**
+     * A CDN that failed recently gets one step at a time, except from an {@link #urgent} overload. While one of those remains, no steps
+     * apply: the other moves may free the room that it needs.
+     */
+    private Plan inSteps(Refused refused, Plan plan, Recovered recovered, BiConsumer<RegionId, String> notes) {
         StepLimits steps = situation.steps();
         Plan atOnce = asFarAsRoomAllows(refused, plan, recovered);
         List<Target> tooFast = gaining(plan, atOnce).stream()
@@ -39,18 +50,19 @@ record Overloads(Situation situation, CapacityLimits limits, CapacityLimits room
                 .filter(to -> to.shareIn(atOnce) > steps.nextBp(to)
                         || steps.pauseEnds(to).isPresent())
                 .toList();
+        Optional<Plan> start =
+                tooFast.isEmpty() ? Optional.empty() : withoutUrgentOverloads(refused, plan, atOnce, recovered);
+        if (start.isEmpty()) {
+            return atOnce;
+        }
         Optional<Instant> pauseEnds =
                 tooFast.stream().flatMap(to -> steps.pauseEnds(to).stream()).max(Instant::compareTo);
         // A running return takes these steps itself. Both in turn would move users of other regions back and forth.
         boolean waits = pauseEnds.isPresent()
                 || tooFast.stream()
                         .anyMatch(to -> to.returning() && to.returns().stepsNow());
-        Plan next = tooFast.isEmpty()
-                ? atOnce
-                : withoutUrgentOverloads(refused, plan, atOnce, recovered)
-                        .map(rest -> inSteps(atOnce, to -> waits ? to.heldBp() : steps.nextBp(to))
-                                .asFarAsRoomAllows(refused, rest, recovered))
-                        .orElse(atOnce);
+        CapacityLimits oneStep = withSteps(atOnce, waits ? Target::heldBp : steps::nextBp);
+        Plan next = new Overloads(situation, limits, oneStep).asFarAsRoomAllows(refused, start.get(), recovered);
         String pause = pauseEnds
                 .map(end -> ", and the next one waits" + PlanReasons.until(end))
                 .orElse("");
@@ -58,10 +70,6 @@ record Overloads(Situation situation, CapacityLimits limits, CapacityLimits room
                 .filter(to -> to.shareIn(next) < to.shareIn(atOnce))
                 .forEach(to -> notes.accept(
                         to.region(), to + " failed recently, so it takes users of a full CDN in steps" + pause));
-        losing(plan, next)
-                .filter(from -> limits.exceeded(plan).stream().noneMatch(limit -> limit.appliesTo(from)))
-                .forEach(
-                        from -> notes.accept(from.region(), "users make room on " + from + " for those of a full CDN"));
         return next;
     }
 
@@ -74,8 +82,8 @@ record Overloads(Situation situation, CapacityLimits limits, CapacityLimits room
         return Optional.of(next).filter(urgent::allow);
     }
 
-    /** With one step for each CDN that failed recently. The other users go to healthy edges, or wait rather than go to a worse target. */
-    private Overloads inSteps(Plan atOnce, ToIntFunction<Target> afterStepBp) {
+    /** The limits with one step for each CDN that failed recently. The other users go to healthy edges, or wait rather than go to a worse target. */
+    private CapacityLimits withSteps(Plan atOnce, ToIntFunction<Target> afterStepBp) {
         CapacityLimits stepwise = limits;
         for (Target to : situation.allTargets()) {
             if (situation.steps().limitsOverflowTo(to)) {
@@ -84,7 +92,7 @@ record Overloads(Situation situation, CapacityLimits limits, CapacityLimits room
                 stepwise = stepwise.and(to, "step", to.shareIn(atOnce));
             }
         }
-        return new Overloads(situation, limits, stepwise);
+        return stepwise;
     }
 
     /**
@@ -184,7 +192,6 @@ record Overloads(Situation situation, CapacityLimits limits, CapacityLimits room
         allocation
                 .move(overflow(full, plan, recovered, extra))
                 .forEach(left -> allocation.reduceOverload(withoutBackAndForth(left)));
-
         return allocation.plan();
     }
 
@@ -201,7 +208,7 @@ record Overloads(Situation situation, CapacityLimits limits, CapacityLimits room
                 .toList();
         Allocation allocation = new Allocation(situation, room.and(full.shortening()), plan);
         // Users of an edge are well served, so they go only to an equal one.
-        Predicate<Target> sound = to -> to.faultless() && !to.reduced() && !TargetComparison.hasErrors(to.verdict());
+        Predicate<Target> sound = to -> to.faultlessLately() && !to.reduced();
         new RoomMakers(
                         situation,
                         from -> Overflow.insteadOf(from, full, recovered).only(from.edge() ? works.and(sound) : works))

@@ -42,14 +42,11 @@ record ReturnSteps(Situation situation, CapacityLimits limits, Goals goals, BiCo
                 to -> refused.refuses(to) ? 0 : goals.cap(to).bp();
         Plan together = stepSparingFullEdges(base, allowed, growing, others);
         Plan next = heldByOrigin(base, together) ? stepAtFullOrigin(base, allowed, growing) : together;
-        // A CDN in its reserve gets users back only if others leave it, or if the goal needs the reserve.
-        for (CapacityLimits.Limit limit : limits.exceeded(base)) {
-            List<Target> held = growing.stream().filter(limit::appliesTo).toList();
-            Plan needed = mayUseReserve(base, next) ? goals.shares().plan() : base;
-            double tolerated = Math.max(limit.load(base), limit.load(needed)) + Goals.ROUNDING_BP;
-            if (!held.isEmpty() && (!limit.allows(base) || limit.load(next) > tolerated)) {
-                return withoutFull(refused, which, limit, held);
-            }
+        Optional<CapacityLimits.Limit> exceeded = exceededFurther(base, next, growing);
+        if (exceeded.isPresent()) {
+            List<Target> held =
+                    growing.stream().filter(exceeded.get()::appliesTo).toList();
+            return withoutFull(refused, which, exceeded.get(), held);
         }
         int most = base.moved(next);
         CapacityLimits.Fit fit = limits.and(refused.shortening()).fit(base, next, use(base, next, growing, others));
@@ -75,6 +72,20 @@ record ReturnSteps(Situation situation, CapacityLimits limits, Goals goals, BiCo
                 to -> to + " returns in steps, this step to " + Shares.percent(to.shareIn(plan)) + " of "
                         + Shares.percent(goals.fullBp(to)) + asks);
         return Proposal.of(situation, Why.RETURN, base, plan, begins);
+    }
+
+    /** An overloaded CDN gets no users back. One in its reserve does if others leave it, or if the goal needs the reserve. */
+    private Optional<CapacityLimits.Limit> exceededFurther(Plan base, Plan step, List<Target> growing) {
+        List<CapacityLimits.Limit> exceeded = limits.exceeded(base).stream()
+                .filter(limit -> growing.stream().anyMatch(limit::appliesTo))
+                .toList();
+        Plan needed = !exceeded.isEmpty() && mayUseReserve(base, step)
+                ? goals.shares().plan()
+                : base;
+        return exceeded.stream()
+                .filter(limit -> !limit.allows(base)
+                        || limit.load(step) > Math.max(limit.load(base), limit.load(needed)) + Goals.ROUNDING_BP)
+                .findFirst();
     }
 
     /** A rebalancing would free the reserve again, unless the step takes users off an overloaded target. */
@@ -214,10 +225,11 @@ record ReturnSteps(Situation situation, CapacityLimits limits, Goals goals, BiCo
 
     /** The next share of a target whose users return. */
     private int step(Target to) {
+        if (situation.oneAnswer()) {
+            return Shares.WHOLE;
+        }
         int most = Math.min(goals.fullBp(to), to.returns().limitByHealthBp());
-        return situation.oneAnswer()
-                ? Shares.WHOLE
-                : Math.min(most, situation.steps().forReturnBp(to));
+        return Math.min(most, situation.steps().forReturnBp(to));
     }
 
     /**

@@ -95,10 +95,7 @@ record StepLimits(Situation situation) {
      */
     Cap byWeight(Target to, Predicate<Target> losing) {
         Cap most = new Cap(beyondOwnShareBp(to), pauseWhileDisplaced());
-        Predicate<Target> canWait = from -> from.edge()
-                && from.faultless()
-                && !TargetComparison.hasErrors(from.verdict())
-                && !skippedHoldDown(from);
+        Predicate<Target> canWait = from -> from.edge() && from.faultlessLately() && !skippedHoldDown(from);
         if (situation.oneAnswer()
                 || !skippedHoldDown(to)
                 || !to.others().filter(losing).allMatch(canWait)) {

@@ -363,6 +363,11 @@ record Target(Situation situation, RegionId region, CdnId cdn) {
         return healthy() && !anySignOfErrors();
     }
 
+    /** Whether it is faultless, and its recent probes show no errors either. */
+    boolean faultlessLately() {
+        return faultless() && !TargetComparison.hasErrors(verdict());
+    }
+
     /** Whether it is faultless, and all its signals allow more users. */
     boolean readyForMore() {
         return faultless() && SignalGate.holds(this).isEmpty();
