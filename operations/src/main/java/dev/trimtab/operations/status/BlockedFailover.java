@@ -219,11 +219,8 @@ public record BlockedFailover(
         }
 
         String plan() {
-            return users.name()
-                    .decision()
-                    .wanted()
-                    .filter(plan -> !blocker.nothingWorks() && blocker.kind() != Blocker.Kind.PIN)
-                    .map(plan -> plan.in(users.region()))
+            return Blockers.wanted(users.name(), users.region(), users.cdn())
+                    .filter(any -> !blocker.nothingWorks() && blocker.kind() != Blocker.Kind.PIN)
                     .filter(shares -> shares.of(users.cdn()) < users.plannedBp())
                     .map(Shares::toString)
                     .orElse("");

@@ -196,9 +196,20 @@ final class Blockers {
         return name.spec().automation() == Automation.OBSERVE;
     }
 
+    /** The shares that the planner wants. A drain or pin that a rule holds says nothing about a failover, unless it drains the target. */
+    static Optional<Shares> wanted(NameView name, RegionId region, CdnId target) {
+        boolean drained = new Interventions(name.interventions())
+                .drainOf(name.spec().name(), region, target)
+                .isPresent();
+        return name.decision()
+                .wanted()
+                .filter(any -> drained || name.decision().refusal().isEmpty())
+                .map(plan -> plan.in(region));
+    }
+
     /** The share that the planner would leave on the target. */
     private int wantedBp() {
-        return name.decision().wanted().map(plan -> plan.in(region).of(target)).orElse(Shares.WHOLE);
+        return wanted(name, region, target).map(shares -> shares.of(target)).orElse(Shares.WHOLE);
     }
 
     /** The freeze or rule that keeps these users from an origin behind a closed gate. Its verdict cannot show that it would work. */

@@ -780,4 +780,18 @@ class AlarmsTest {
                 end 8m
                 """)).contains("the CDNs that work are full").doesNotContain("undrain");
     }
+
+    @Test
+    void a_refused_pin_does_not_hide_the_drain_that_keeps_users() {
+        assertThat(alarms("""
+                edge a weight=30
+                edge b weight=30
+                edge c weight=50 capacity=60%
+                0s pin p * b=70%,c=30% until 30m
+                1m remove b
+                2m drain d a * until 30m
+                3m fail c 100% *
+                end 5m
+                """)).contains("trimtab undrain d").doesNotContain("Would move");
+    }
 }
