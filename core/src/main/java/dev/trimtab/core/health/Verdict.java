@@ -180,7 +180,15 @@ public record Verdict(
         return state == State.HEALTHY
                 ? this
                 : new Verdict(
-                        target, region, State.HEALTHY, since, Optional.empty(), reporting, agreeing, votes, "assumed");
+                        target,
+                        region,
+                        State.HEALTHY,
+                        since,
+                        Optional.empty(),
+                        reporting,
+                        agreeing,
+                        List.of(),
+                        "assumed");
     }
 
     @JsonProperty("cdn")

@@ -220,4 +220,18 @@ class GatedOriginsTest {
                 end 5m
                 """).refused()).hasSize(1);
     }
+
+    @Test
+    void a_large_overload_of_the_one_answer_opens_the_gate() {
+        assertThat(Runs.lastShares("""
+                provider dns1 rfc2136
+                edge a weight=70
+                edge b weight=30 capacity=40%
+                origin o gate
+                0m demand 30%
+                1m fail a 100% *
+                10m demand 100%
+                end 12m
+                """)).containsOnlyKeys("o");
+    }
 }
