@@ -4,10 +4,11 @@ import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.name.Shares;
 import dev.trimtab.core.plan.CapacityLimits.Limit;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Deque;
 import java.util.HashMap;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -148,14 +149,21 @@ final class Allocation {
     List<Users> move(List<Users> all) {
         full.clear();
         List<Flow> flows = all.stream().map(Flow::new).toList();
-        while (flows.stream().anyMatch(flow -> flow.groups.hasNext())) {
-            flows.forEach(Flow::nextGroup);
+        while (flows.stream().anyMatch(flow -> !flow.next().isEmpty())) {
+            // Users bound for an edge come first: their misses need less of an origin's room than direct users.
+            boolean toEdges = flows.stream().anyMatch(Flow::edgeIsNext);
+            flows.forEach(flow -> flow.advance(!toEdges || flow.edgeIsNext() || freesRoom(flow.users)));
             fill(flows);
         }
         return flows.stream()
                 .filter(flow -> flow.leftBp > 0)
                 .map(flow -> flow.users.part(flow.leftBp))
                 .toList();
+    }
+
+    /** Whether they leave a target with a limit. Others may need that room. */
+    private boolean freesRoom(Users users) {
+        return users.from().filter(from -> !limits.of(from).isEmpty()).isPresent();
     }
 
     /** Those of these users who have not left their targets since an earlier allocation. */
@@ -229,18 +237,26 @@ final class Allocation {
     /** Users on their way to one group of targets after the other. */
     private static final class Flow {
         private final Users users;
-        private final Iterator<List<Target>> groups;
+        private final Deque<List<Target>> groups;
         private List<Target> to = List.of();
         private int leftBp;
 
         Flow(Users users) {
             this.users = users;
-            this.groups = users.to().groups().iterator();
+            this.groups = new ArrayDeque<>(users.to().groups());
             this.leftBp = users.bp();
         }
 
-        void nextGroup() {
-            to = new ArrayList<>(groups.hasNext() ? groups.next() : List.of());
+        List<Target> next() {
+            return leftBp == 0 || groups.isEmpty() ? List.of() : groups.getFirst();
+        }
+
+        boolean edgeIsNext() {
+            return next().stream().anyMatch(Target::edge);
+        }
+
+        void advance(boolean itsTurn) {
+            to = new ArrayList<>(itsTurn && !next().isEmpty() ? groups.removeFirst() : List.of());
         }
     }
 

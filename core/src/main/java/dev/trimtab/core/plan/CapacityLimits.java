@@ -465,6 +465,18 @@ public final class CapacityLimits {
         return fit(before, after, Use.DIRECT).part() < 1;
     }
 
+    /**
+     * Whether a change gives cold caches their first percent, and these will lower the load of the origin once they are warm. Its limit
+     * must not hold that: an origin that the misses of worse caches overload would stay overloaded.
+     */
+    public boolean warmsBetterCaches(Plan from, Plan to) {
+        return from.moved(to) <= TRICKLE_BP
+                && situation.allTargets().stream()
+                        .filter(target -> target.shareIn(to) > target.shareIn(from))
+                        .allMatch(Target::cacheUnused)
+                && whenWarm(situation).ofOrigins().stream().anyMatch(warm -> warm.load(to) < warm.load(from));
+    }
+
     /** Whether a change takes load from an edge that is above a limit. */
     public boolean easesOverload(Plan from, Plan to) {
         return limits.stream()
@@ -496,9 +508,13 @@ public final class CapacityLimits {
         return exceeded.stream().mapToDouble(limit -> excess(limit, plan)).sum();
     }
 
-    /** Whether at least this part of a target's published load is above one of its limits. Limits that count cache misses are left out. */
+    /** Whether at least this part of a target's published load is above one of its limits. Cache misses are left out. */
     boolean overloadedBy(Target target, double part) {
-        return of(target).stream().anyMatch(limit -> !limit.origin() && excess(limit, situation.published()) >= part);
+        Plan now = situation.published();
+        return of(target).stream()
+                .anyMatch(limit -> limit.origin()
+                        ? limit.direct(now) * (1 - part) >= limit.limitBp()
+                        : excess(limit, now) >= part);
     }
 
     /** Whether a target can serve all users of its region. */

@@ -134,7 +134,11 @@ record DepartureSteps(
                 : Overflow.insteadOf(full, refused, recovered)
                         .only(to -> !held.contains(to) && allWhoLeaveMayUse(to, leaving));
         return switch (why) {
-            case FAILOVER -> new ScarceRoom(situation, allocation).failOver(leaving, others);
+            case FAILOVER -> {
+                List<Users> left = new ScarceRoom(situation, allocation).failOver(leaving, others);
+                // This exchange changes with every reading of a cache, so an operator could not approve it in time.
+                yield automatic() ? new FullOrigin(situation, refused, notes).makeRoom(allocation, left) : left;
+            }
             case OPERATOR -> new ScarceRoom(situation, allocation).drain(leaving, others, automatic());
             default -> allocation.move(leaving);
         };

@@ -3,8 +3,6 @@ package dev.trimtab.core.plan;
 import dev.trimtab.core.health.Verdict;
 import dev.trimtab.core.intervention.Intervention;
 import dev.trimtab.core.name.RegionId;
-import dev.trimtab.core.spec.CdnKind;
-import java.util.List;
 import java.util.Optional;
 
 /** Where the users of drained targets go in one region. A drain needs no quorum, but avoids targets that are known to fail. */
@@ -24,7 +22,7 @@ record Drains(Situation situation, RegionId region, Planner.Refused refused) imp
     private Optional<String> holds(Intervention.Drain drain, Target from, Target to) {
         if (to.sorryPage()) {
             return Guard.when(
-                    !replacesOrigin(to, from),
+                    !new Failovers(situation, region, refused).sorryPageReplaces(to, from),
                     () -> "the sorry page " + to
                             + " takes users only when all other targets have failed for sorryAfter");
         }
@@ -39,21 +37,6 @@ record Drains(Situation situation, RegionId region, Planner.Refused refused) imp
                         !drain.overridesLiveEdge() && bringsManyErrors(from, to),
                         () -> to + " has many errors (" + to.healthInNumbers() + ")"))
                 .or(() -> badDetour(from, to));
-    }
-
-    /** Whether all targets but drained origins have been down for as long as the sorry page requires. */
-    private boolean replacesOrigin(Target page, Target from) {
-        Failovers failovers = new Failovers(situation, region, refused);
-        List<Target> others = situation
-                .probed(region)
-                .filter(other -> other.edge() || !other.drained())
-                .toList();
-        return from.spec().kind() == CdnKind.ORIGIN
-                && !others.isEmpty()
-                && others.stream()
-                        .allMatch(other -> other.verdict().state().fails()
-                                && !other.hiddenByGate()
-                                && failovers.sorryPageDue(page, other.verdict()));
     }
 
     /** Whether users would go from a working target to one with many errors. The drain would keep them there when it is UNHEALTHY again. */

@@ -6,6 +6,7 @@ import dev.trimtab.core.health.ProbeCounts;
 import dev.trimtab.core.health.Verdict;
 import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.RegionId;
+import dev.trimtab.core.spec.CdnKind;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -364,8 +365,21 @@ record Failovers(Situation situation, RegionId region, Planner.Refused refused) 
         return Duration.ofMillis(Math.min(situation.name().ttl().toMillis(), most));
     }
 
+    /** Whether a sorry page may take the users of an origin: all other targets but drained origins have been down for as long as it requires. */
+    boolean sorryPageReplaces(Target page, Target origin) {
+        List<Target> others = origin.others()
+                .filter(other -> other.edge() || !other.drained())
+                .toList();
+        return origin.spec().kind() == CdnKind.ORIGIN
+                && !others.isEmpty()
+                && others.stream()
+                        .allMatch(other -> other.verdict().state().fails()
+                                && !other.hiddenByGate()
+                                && sorryPageDue(page, other.verdict()));
+    }
+
     /** Whether a target has failed for as long as this sorry page requires. */
-    boolean sorryPageDue(Target page, Verdict failing) {
+    private boolean sorryPageDue(Target page, Verdict failing) {
         return page.sorryPage() && failsNearlyAlways(failing) && situation.reached(sorryPageAt(page, failing));
     }
 

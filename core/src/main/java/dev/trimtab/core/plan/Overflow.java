@@ -146,6 +146,6 @@ record Overflow(Situation situation, RegionId region, Planner.Refused refused) {
     }
 
     private boolean farAboveLimit(Target full) {
-        return full.edge() && situation.limits().overloadedBy(full, LARGE_EXCESS);
+        return situation.limits().overloadedBy(full, LARGE_EXCESS);
     }
 }

@@ -1,6 +1,7 @@
 package dev.trimtab.core.plan;
 
 import dev.trimtab.core.name.RegionId;
+import dev.trimtab.core.name.Shares;
 import dev.trimtab.core.plan.Overflow.Recovered;
 import dev.trimtab.core.plan.Planner.Refused;
 import java.time.Instant;
@@ -208,7 +209,7 @@ record Overloads(Situation situation, CapacityLimits limits, CapacityLimits room
                 .toList();
         Allocation allocation = new Allocation(situation, room.and(full.shortening()), plan);
         // Users of an edge are well served, so they go only to an equal one.
-        Predicate<Target> sound = to -> to.faultlessLately() && !to.reduced();
+        Predicate<Target> sound = to -> to.faultlessByAllProbes() && !to.reduced();
         new RoomMakers(
                         situation,
                         from -> Overflow.insteadOf(from, full, recovered).only(from.edge() ? works.and(sound) : works))
@@ -303,6 +304,13 @@ record Overloads(Situation situation, CapacityLimits limits, CapacityLimits room
                                         : " has more users than it can serve: ")
                                 + full.limit
                                 + remark));
+        targetsOf(exceeded)
+                .filter(full -> full.limit.origin() && !overloaded(full.target, full.limit))
+                .filter(full -> full.limit.load(next) > limits.withHeadroom(full.limit))
+                .forEach(full -> notes.accept(
+                        full.target.region(),
+                        full.target + " carries " + Shares.percent((int) full.limit.load(next))
+                                + " with cache misses, above the " + full.limit));
     }
 
     /** Notes why users stay on overloaded targets: the limits that the other targets reach, and the guards that hold them. */

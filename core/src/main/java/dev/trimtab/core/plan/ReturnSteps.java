@@ -95,10 +95,14 @@ record ReturnSteps(Situation situation, CapacityLimits limits, Goals goals, BiCo
                         < limits.overloadBp(CapacityLimits.basisPoints(base)) - CapacityLimits.ROUNDING_BP;
     }
 
-    /** The first percent may use the headroom of an origin. */
+    /** The first percent may use the headroom of an origin, and more if that brings a better cache. */
+    private CapacityLimits.Use forFirstPercent(Plan base, Plan step) {
+        return limits.warmsBetterCaches(base, step) ? CapacityLimits.Use.DIRECT : CapacityLimits.Use.HEADROOM;
+    }
+
     private CapacityLimits.Use use(Plan base, Plan step, List<Target> growing, ToIntFunction<Target> others) {
         if (base.moved(step) <= CapacityLimits.TRICKLE_BP) {
-            return CapacityLimits.Use.HEADROOM;
+            return forFirstPercent(base, step);
         }
         return wouldBeUndone(base, step, growing, others) ? CapacityLimits.Use.WITH_RESERVE : CapacityLimits.Use.NORMAL;
     }
@@ -188,7 +192,7 @@ record ReturnSteps(Situation situation, CapacityLimits limits, Goals goals, BiCo
                                         : 0,
                                 Target::usable))
                 .filter(warming ->
-                        base.moved(warming) > 0 && goals.part(base, warming, CapacityLimits.Use.HEADROOM) == 1)
+                        base.moved(warming) > 0 && goals.part(base, warming, forFirstPercent(base, warming)) == 1)
                 .findFirst()
                 .orElse(alone);
     }

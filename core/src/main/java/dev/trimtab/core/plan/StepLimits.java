@@ -95,7 +95,7 @@ record StepLimits(Situation situation) {
      */
     Cap byWeight(Target to, Predicate<Target> losing) {
         Cap most = new Cap(beyondOwnShareBp(to), pauseWhileDisplaced());
-        Predicate<Target> canWait = from -> from.edge() && from.faultlessLately() && !skippedHoldDown(from);
+        Predicate<Target> canWait = from -> from.edge() && from.faultlessByAllProbes() && !skippedHoldDown(from);
         if (situation.oneAnswer()
                 || !skippedHoldDown(to)
                 || !to.others().filter(losing).allMatch(canWait)) {

@@ -364,7 +364,7 @@ record Target(Situation situation, RegionId region, CdnId cdn) {
     }
 
     /** Whether it is faultless, and its recent probes show no errors either. */
-    boolean faultlessLately() {
+    boolean faultlessByAllProbes() {
         return faultless() && !TargetComparison.hasErrors(verdict());
     }
 

@@ -76,14 +76,16 @@ public final class TargetRules {
     /**
      * No plan may raise the load of an origin above its capacity minus headroom. The load is the origin's own share plus
      * the cache misses of all CDNs, if the name has no other origin. An origin that is above the limit already may stay
-     * there. Misses are ignored where no smaller change is possible: in the first plan, and in a failover of one percent
-     * or at a provider that holds one answer at a time. See also {@link CapacityLimits#duringOutage}.
+     * there. Misses are ignored where no smaller change is possible: in the first plan, in a failover of one percent
+     * or at a provider that holds one answer at a time, and in a return that {@link CapacityLimits#warmsBetterCaches}.
+     * See also {@link CapacityLimits#duringOutage}.
      */
     static final SafetyRule ORIGIN_LOAD = new SafetyRule(
             "origin-load",
-            "a plan that raises the load of an origin above its capacity minus headroom. The load is its own share"
-                    + " plus the cache misses of every CDN. Misses are ignored in a first plan, and in a failover of 1 % or at a"
-                    + " provider that holds one answer at a time. Users leaving a dead CDN or sorry page may exceed the limit",
+            "a plan raising an origin's load above its capacity minus headroom. The load is its own share plus all"
+                    + " CDNs' cache misses. Misses are ignored in a first plan, in a failover of 1 % or of a single"
+                    + " answer, and in a return's first 1 % to a better cache. Users leaving a dead CDN or sorry page"
+                    + " may exceed the limit",
             "a smaller step, warmer caches, or a higher `capacity.maxShare`",
             TargetRules::originLoad);
 
@@ -297,7 +299,7 @@ public final class TargetRules {
                     + percent(after - own) + " cache misses)"
                     + before.map(old -> ", now " + percent(old)).orElse("") + "; limit " + percent(limit.limitBp())
                     + " (capacity minus headroom)" + uncounted(limits);
-            double counted = missesIgnored(input) ? own : after;
+            double counted = missesIgnored(input, limits) ? own : after;
             double most = trickle(input) ? limits.withHeadroom(limit) : limit.limitBp();
             if (counted > most + ROUNDING_BP && raised && !fitsDuringOutage(input, limits)) {
                 return ORIGIN_LOAD.holds(load);
@@ -334,11 +336,15 @@ public final class TargetRules {
                         .allMatch(region -> input.moved(region) <= CapacityLimits.TRICKLE_BP);
     }
 
-    /** Whether no smaller change is possible: before the first publication, or when a failover cannot be divided. */
-    private static boolean missesIgnored(SafetyReview.Input input) {
+    /** Whether no smaller change is possible: before the first publication, or when a failover or a first step cannot be divided. */
+    private static boolean missesIgnored(SafetyReview.Input input, CapacityLimits limits) {
         boolean first = input.move() == Move.FIRST
                 || (input.move() == Move.OPERATOR && input.current().isEmpty());
         return first
+                || (input.move() == Move.RETURN
+                        && input.current()
+                                .filter(now -> limits.warmsBetterCaches(now, input.wanted()))
+                                .isPresent())
                 || (input.move() == Move.ESCAPE
                         && (input.situation().oneAnswer() || (trickle(input) && leavesDeadEdge(input))));
     }

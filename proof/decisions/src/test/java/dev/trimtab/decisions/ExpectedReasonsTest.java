@@ -551,4 +551,15 @@ class ExpectedReasonsTest {
                 .map(why -> why.text())
                 .toList();
     }
+
+    @Test
+    void an_origin_that_cache_misses_overload_is_named() {
+        assertThat(reasons("""
+                edge a weight=50 warm=95% cold=50%
+                edge b weight=50 warm=70% cold=50%
+                origin o capacity=20%
+                1m demand 150%
+                end 2m
+                """)).last().asString().contains("o carries 26.25 % with cache misses");
+    }
 }

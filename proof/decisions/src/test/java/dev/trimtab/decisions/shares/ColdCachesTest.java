@@ -395,4 +395,32 @@ class ColdCachesTest {
                 """.formatted(events.replace(';', '\n'))))
                 .doesNotContainKey("b");
     }
+
+    @Test
+    void a_better_cache_gets_its_users_back_although_the_misses_of_another_overload_the_origin() {
+        assertThat(lastShares("""
+                edge a weight=70 warm=95% cold=50%
+                edge b weight=30 warm=85% cold=50%
+                origin o capacity=12%
+                0m demand 60%
+                1m fail a 100% *
+                3m fail a 0% *
+                15m demand 100%
+                end 80m
+                """)).isEqualTo(Map.of("a", 7_000, "b", 3_000));
+    }
+
+    @Test
+    void a_worse_cache_gets_no_users_back_while_the_origin_is_overloaded() {
+        assertThat(lastShares("""
+                edge a weight=70 warm=80% cold=50%
+                edge b weight=30 warm=85% cold=50%
+                origin o capacity=12%
+                0m demand 50%
+                1m fail a 100% *
+                3m fail a 0% *
+                15m demand 100%
+                end 30m
+                """)).containsOnlyKeys("b");
+    }
 }

@@ -1,0 +1,78 @@
+package dev.trimtab.core.plan;
+
+import dev.trimtab.core.name.RegionId;
+import dev.trimtab.core.plan.CapacityLimits.Limit;
+import dev.trimtab.core.plan.Planner.Refused;
+import java.util.List;
+import java.util.function.BiConsumer;
+
+/**
+ * Gives the room of a full origin to waiting users who need it only for cache misses. Its direct users, in a region where nothing else
+ * works, get the sorry page instead. They would be on that page if their edges had failed last.
+ *
+ * @param notes told why they leave
+ */
+record FullOrigin(Situation situation, Refused refused, BiConsumer<RegionId, String> notes) {
+    /** Users lose their pages only if this many times as many others get theirs. */
+    private static final int GAIN_TIMES = 2;
+
+    /** Returns those who still wait. */
+    List<Users> makeRoom(Allocation allocation, List<Users> waiting) {
+        List<Users> left = waiting;
+        for (Limit origin : allocation.reached().stream().filter(Limit::origin).toList()) {
+            left = makeRoom(allocation, origin, left);
+        }
+        return left;
+    }
+
+    private List<Users> makeRoom(Allocation allocation, Limit origin, List<Users> waiting) {
+        List<Users> direct = directUsers(origin, allocation);
+        List<Users> cached = waiting.stream()
+                .filter(users -> users.source().servesNothing())
+                .map(users -> users.onlyTo(to -> to.edge()
+                        && to.faultless()
+                        && GAIN_TIMES * origin.cost(to) <= origin.cost(to.region(), origin.cdn())))
+                .filter(Users::mayMove)
+                .toList();
+        if (direct.isEmpty() || cached.isEmpty()) {
+            return waiting;
+        }
+        // All direct users step aside, and then get back the room that the others leave.
+        Allocation trial = allocation.copy();
+        trial.move(direct);
+        int servedBp = Users.sum(cached) - Users.sum(trial.move(cached));
+        if (servedBp < Math.min(Goals.MORE_BP, Users.sum(cached))) {
+            return waiting;
+        }
+        List<Users> displaced =
+                trial.move(direct.stream().map(FullOrigin::backFromPage).toList());
+        String why =
+                "users of " + origin.cdn() + " get the sorry page, because their room serves at least twice as many"
+                        + " through a cache in another region";
+        displaced.forEach(users -> notes.accept(users.region(), why));
+        List<Users> left = trial.stillThere(waiting, allocation);
+        allocation.takeShares(trial);
+        return left;
+    }
+
+    private static Users backFromPage(Users direct) {
+        Target page = direct.to().best().getFirst();
+        return new Users(page, direct.bp(), Ranking.oneGroup(direct.from().stream()));
+    }
+
+    /** The users of an origin without weight, on their way to a sorry page that is due. */
+    private List<Users> directUsers(Limit limit, Allocation allocation) {
+        return limit.regions().stream()
+                .filter(region -> !situation.oneAnswer() && !situation.pinned(region))
+                .map(region -> situation.target(region, limit.cdn()))
+                .filter(origin -> origin.weight() == 0 && !refused.refuses(origin))
+                .map(origin -> new Users(origin, allocation.heldBp(origin), duePages(origin)))
+                .filter(users -> users.bp() > 0 && users.mayMove())
+                .toList();
+    }
+
+    private Ranking duePages(Target origin) {
+        Failovers failovers = new Failovers(situation, origin.region(), refused);
+        return failovers.destinations().ranked(page -> failovers.sorryPageReplaces(page, origin));
+    }
+}
