@@ -320,8 +320,23 @@ final class Goals {
     Stuck stuck(Plan plan) {
         Situation then = situation.after(plan);
         Allocation failover = new Allocation(then, limits, plan);
-        int bp = Users.sum(failover.move(leaving(then, Why.FAILOVER)));
+        List<Users> waiting = new ArrayList<>(leaving(then, Why.FAILOVER));
+        waiting.addAll(betweenOutages(then));
+        int bp = Users.sum(failover.move(waiting));
         return new Stuck(bp, bp == 0 ? List.of() : failover.reached());
+    }
+
+    /** The users of targets that are usable only by chance. With the next verdict, they need the same room again. */
+    private static List<Users> betweenOutages(Situation in) {
+        return in.allTargets().stream()
+                .filter(from ->
+                        from.failsPartly() && from.faults().failingSince().isPresent() && !in.pinned(from.region()))
+                .map(from -> new Users(
+                        from,
+                        from.heldBp(),
+                        new Destinations(in, from.region(), Refused.NOTHING).ranked(Target::faultless)))
+                .filter(Users::mayMove)
+                .toList();
     }
 
     /** The users who should leave and have targets to go to. */

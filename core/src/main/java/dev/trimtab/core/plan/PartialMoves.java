@@ -4,6 +4,7 @@ import dev.trimtab.core.health.Evidence;
 import dev.trimtab.core.health.Verdict;
 import dev.trimtab.core.intervention.Intervention;
 import dev.trimtab.core.name.RegionId;
+import dev.trimtab.core.spec.Automation;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -276,7 +277,10 @@ record PartialMoves(Situation situation, RegionId region, Planner.Refused refuse
             return large || failsWithoutReturn(from) ? Math.min(held, lastEdgeKeepsBp(from)) : held;
         }
         int configured = from.configuredBp();
-        int step = from.others().anyMatch(to -> undoesFailover(from, to) && alternative(from, to))
+        boolean eachStepNeedsApproval = situation.name().automation() == Automation.RECOMMEND;
+        boolean manyLastingErrors = large && from.faults().errorsSince().isPresent();
+        int step = (eachStepNeedsApproval && manyLastingErrors)
+                        || from.others().anyMatch(to -> undoesFailover(from, to) && alternative(from, to))
                 ? held
                 : Math.max(situation.failback().stepMaxBp(), StepLimits.ERROR_STEP_TIMES * movedBp(from));
         int least = large ? Math.min(CapacityLimits.TRICKLE_BP, configured / 2) : configured / 2;
@@ -426,6 +430,25 @@ record PartialMoves(Situation situation, RegionId region, Planner.Refused refuse
      */
     private static boolean originMayRelieve(Target from, Target to) {
         boolean gateOpenedLate = to.spec().gated() && to.rested() && !from.rested() && from.onlyEdgeLeft();
-        return from.failsPartly() && !to.sorryPage() && (to.weight() > 0 || !from.edge() || gateOpenedLate);
+        return from.failsPartly()
+                && !to.sorryPage()
+                && (to.weight() > 0 || !from.edge() || gateOpenedLate || noEdgeServesWell(from, to));
+    }
+
+    /**
+     * Whether all edges are down, drained or have lasting errors, and the origin is far better. Not if its room changes with the demand
+     * or with caches: it would be filled at night, and overloaded at the next peak.
+     */
+    private static boolean noEdgeServesWell(Target from, Target origin) {
+        Predicate<Target> farWorse = edge ->
+                edge.faults().errorsSince().isPresent() && TargetComparison.large(edge.verdict(), origin.verdict());
+        CapacityLimits limits = from.situation().limits();
+        // With one answer, the rule live-edge lets all users leave only if the other edges are down or drained.
+        return farWorse.test(from)
+                && origin.faultlessByAllProbes()
+                && limits.of(origin).stream().noneMatch(limits::drifts)
+                && from.others()
+                        .filter(Target::edge)
+                        .allMatch(other -> other.leaving() || (!from.situation().oneAnswer() && farWorse.test(other)));
     }
 }

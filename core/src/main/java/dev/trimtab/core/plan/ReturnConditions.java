@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -168,7 +169,7 @@ final class ReturnConditions {
 
     /** Why users who can wait do not go there, although the verdict would allow it. */
     Optional<String> doubt() {
-        return localOutage().or(() -> SignalGate.holds(target));
+        return localOutage().or(() -> SignalGate.holdsReturn(target));
     }
 
     /** Says so if it is down in one network, or in some of the regions that get this answer. */
@@ -386,16 +387,21 @@ final class ReturnConditions {
                 || (situation.originStandsIn(target.region()) && OriginErrors.mayExplain(target));
     }
 
-    /** Whether part of the requests fails at every other target that serves users, and fewer would fail at this one. */
+    /** Whether every other target that serves users fails more requests than this one, or is an origin that has become far slower under them. */
     private boolean othersAreWorse() {
         List<Target> serving = situation
                 .targets(target.region())
                 .filter(other -> other.heldBp() > 0 && !other.cdn().equals(target.cdn()))
                 .toList();
+        // A slow answer is better than the next outage of a flapping CDN, or than one that all users meet.
+        boolean littleRisk = !target.relapsed() && !situation.oneAnswer();
+        Predicate<Target> worse = other -> TargetComparison.likelyGain(other.verdict(), target.verdict())
+                || (littleRisk
+                        && !other.edge()
+                        && other.standsIn()
+                        && TargetComparison.gains(other.verdict(), target.verdict()));
         return !serving.isEmpty()
-                && serving.stream()
-                        .allMatch(other -> other.is(Verdict.State.DEGRADED)
-                                && TargetComparison.likelyGain(other.verdict(), target.verdict()));
+                && serving.stream().allMatch(other -> other.is(Verdict.State.DEGRADED) && worse.test(other));
     }
 
     /**
@@ -461,20 +467,27 @@ final class ReturnConditions {
 
     /**
      * From when an edge that has failed may take users back: after it has worked for one TTL, and after five
-     * minutes in any case. Two CDNs that fail alternately then do not push users back and forth. Users on a sorry page
-     * do not wait.
+     * minutes in any case. Two CDNs that fail alternately then do not push users back and forth.
      */
     Instant takesFailoverFrom() {
         boolean left = target.edge()
                 && target.remembered().afterFault()
                 && target.weight() > 0
-                && situation.targets(target.region()).noneMatch(page -> page.sorryPage() && page.heldBp() > 0);
+                && situation.targets(target.region()).noneMatch(from -> from.heldBp() > 0 && cannotWait(from));
         if (!left || !(target.state() instanceof TargetState.Out out)) {
             return Instant.MIN;
         }
         Instant rested = out.since().plus(JUST_LEFT);
         Instant works = target.verdict().sameUseSince().plus(situation.name().ttl());
         return target.usable() && works.isBefore(rested) ? works : rested;
+    }
+
+    /** Users on a sorry page do not wait. Nor do those of a dead target if this one has lasting errors: each run of them would restart the wait. */
+    private boolean cannotWait(Target from) {
+        return from.sorryPage()
+                || (from.servesNothing()
+                        && target.usable()
+                        && target.faults().errorsSince().isPresent());
     }
 
     /** Holds users of a failing or full target until {@link #takesFailoverFrom}. */
@@ -638,7 +651,7 @@ final class ReturnConditions {
         }
         if (over(left)) {
             String due = left.returnsAt().flatMap(situation::pending).isPresent()
-                    ? " may return early, because the other targets fail more"
+                    ? " may return early, because the other targets fail more or are far slower"
                     : target.remembered().afterFault() ? " has completed its hold-down" : " gets its users in steps";
             return Optional.of(target + due + waiting(waitsFor()));
         }

@@ -5,6 +5,7 @@ import dev.trimtab.core.observe.Reading;
 import dev.trimtab.core.spec.CdnKind;
 import dev.trimtab.core.spec.Measure;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -19,6 +20,24 @@ final class SignalGate {
 
     /** Why the CDN gets no more users; empty when it may. */
     static Optional<String> holds(Target target) {
+        return errors(target).or(() -> missingValue(target));
+    }
+
+    /** The same for a return, whose steps go on in spite of a few errors if users get far more where they are. */
+    static Optional<String> holdsReturn(Target target) {
+        return errors(target).filter(any -> !farBetterThanAllInUse(target)).or(() -> missingValue(target));
+    }
+
+    /** A reading may be a short peak, and nothing would undo the move. So it must not move all users, nor any to many errors. */
+    private static boolean farBetterThanAllInUse(Target to) {
+        List<Target> serving = to.others().filter(from -> from.heldBp() > 0).toList();
+        return !to.situation().oneAnswer()
+                && errorRatio(to) < TargetComparison.FEW
+                && !serving.isEmpty()
+                && serving.stream().allMatch(from -> failsFarMore(from, to));
+    }
+
+    private static Optional<String> missingValue(Target target) {
         Situation situation = target.situation();
         if (situation.signals().readings().isEmpty()) {
             return Optional.empty();
@@ -36,7 +55,7 @@ final class SignalGate {
                 .targets(target.region())
                 .filter(other -> other.spec().kind() == CdnKind.ORIGIN && !other.equals(target))
                 .flatMap(origin -> Stream.concat(unknown(origin, Measure.REQUESTS), unknown(origin, Measure.DEMAND)));
-        return errors(target).or(() -> Stream.concat(own, ofOrigins).findFirst());
+        return Stream.concat(own, ofOrigins).findFirst();
     }
 
     /** Whether its limit in requests per second cannot be applied, because the signal of the demand has no value. */

@@ -41,6 +41,23 @@ class LastingFaultsTest {
     }
 
     @Test
+    @Tag("slow")
+    void a_return_takes_no_room_that_users_need_between_two_runs_of_errors() {
+        assertThat(swings("""
+                settings fast
+                region default 10%
+                region de 90%
+                edge a weight=10 capacity=50%
+                edge b weight=10 capacity=30%
+                edge c weight=30 capacity=60%
+                origin o capacity=10%
+                2m8s fail c 40% de
+                2m32s fail b 100% default
+                end 45m
+                """)).isFalse();
+    }
+
+    @Test
     @Tag("random")
     void shares_come_to_rest_in_two_hundred_cases() {
         assertThat(LongStream.rangeClosed(1, 200)

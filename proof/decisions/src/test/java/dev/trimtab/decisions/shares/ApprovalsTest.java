@@ -284,7 +284,7 @@ class ApprovalsTest {
                 15m approve
                 21m40s approve
                 end 23m
-                """)).containsEntry("a", 4_000);
+                """)).containsEntry("a", 100);
     }
 
     @Test
@@ -302,5 +302,18 @@ class ApprovalsTest {
                 5m30s fail a 100% *
                 end 8m
                 """)).containsOnlyKeys("a", "b");
+    }
+
+    @Test
+    void one_approval_takes_nearly_all_users_off_many_lasting_errors() {
+        assertThat(Runs.lastShares("""
+                settings default automation=recommend
+                edge a weight=100
+                edge s standby=0%
+                0m approve
+                1m fail a 30% *
+                20m approve
+                end 21m
+                """)).containsEntry("s", 9_900);
     }
 }

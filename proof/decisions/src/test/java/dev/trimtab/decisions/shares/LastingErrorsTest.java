@@ -99,4 +99,33 @@ class LastingErrorsTest {
                 end 2h
                 """)).contains("failover.blocked").doesNotContain("is no longer blocked");
     }
+
+    @ParameterizedTest
+    @ValueSource(ints = {3, 4})
+    void users_leave_the_last_edge_for_a_far_better_origin(int seed) {
+        assertThat(lastShares(B_HAS_ERRORS + "origin o\n0s fail a 100% *\nend 14m\nseed " + seed))
+                .containsEntry("o", 9_000);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"origin o", "origin o capacity=30%;0s demand 25%;0s fail a 100% *;seed 3"})
+    void the_origin_gets_nobody_beside_a_good_edge_or_if_its_room_depends_on_the_demand(String lines) {
+        assertThat(Runs.allShares(B_HAS_ERRORS + lines.replace(';', '\n') + "\nend 14m"))
+                .noneMatch(shares -> shares.containsKey("o"));
+    }
+
+    @Test
+    void a_run_of_errors_at_the_other_edge_does_not_restart_the_wait_on_a_dead_one() {
+        assertThat(lastShares("""
+                settings default scheduled=true
+                edge a weight=50
+                edge b weight=50
+                1m fail a 100% *
+                3m fail b 30% *
+                6m fail a 0% *
+                11m fail a 100% *
+                seed 3
+                end 11m45s
+                """)).isEqualTo(ALL_ON_B);
+    }
 }

@@ -487,4 +487,21 @@ class ReturnsTest {
         assertThat(lastShares(events + "end 45m")).containsOnlyKeys("b");
         assertThat(lastShares(events + "end 48m")).containsOnlyKeys("a", "b");
     }
+
+    @ParameterizedTest
+    @CsvSource({
+        "end 12m, true",
+        "8m slow o 100% *;end 12m, false",
+        "provider dns1 rfc2136;end 12m, false",
+        "12m fail a 100% *;14m fail a 0% *;end 24m, false"
+    })
+    void a_far_slower_origin_shortens_the_first_hold_down(String events, boolean returns) {
+        assertThat(lastShares("""
+                edge a weight=100
+                origin o
+                1m fail a 100% *
+                5m fail a 0% *
+                6m slow o 1000% *
+                """ + events.replace(';', '\n')).containsKey("a")).isEqualTo(returns);
+    }
 }

@@ -422,4 +422,22 @@ class StandbysTest {
 
         assertThat(shares).containsSubsequence(0, 500, 1_667, 3_667, 5_667);
     }
+
+    @ParameterizedTest
+    @CsvSource({
+        "3m signal a 3%;10m signal s 60%, true",
+        "3m signal a 3%;10m signal s 10%, false",
+        "3m signal a 30%;10m signal s 60%, false",
+        "3m signal a 3%;10m signal s 60%;provider dns1 rfc2136, false"
+    })
+    void a_few_reported_errors_hold_no_step_away_from_a_standby_that_reports_far_more(String events, boolean returns) {
+        assertThat(Runs.lastShares("""
+                edge a weight=100
+                edge s standby=0%
+                1m fail a 100% *
+                3m fail a 0% *
+                end 25m
+                """ + events.replace(';', '\n')).containsKey("a"))
+                .isEqualTo(returns);
+    }
 }
