@@ -159,7 +159,22 @@ record Rebalancing(Situation situation, CapacityLimits limits, Goals goals, BiCo
                 .filter(any -> !situation.anyStandsIn(to.region()))
                 .map(end -> "the pause after its last step lasts" + until(end))
                 .or(() -> pauseAfterFailover(to)
-                        .map(end -> "it has failed in another region, so its room stays free" + until(end)));
+                        .map(end -> "it has failed in another region, so its room stays free" + until(end)))
+                .or(() -> pauseOfOneAnswer(to).map(end -> "the demand may overload it, so users stay" + until(end)));
+    }
+
+    /** With one answer, all users would follow the demand back and forth. So they stay for a hold-down where they are well served. */
+    private Optional<Instant> pauseOfOneAnswer(Target to) {
+        if (!situation.oneAnswer()
+                || limits.of(to).stream().noneMatch(limit -> !limit.origin() && limits.drifts(limit))) {
+            return Optional.empty();
+        }
+        return to.others()
+                .filter(from -> from.heldBp() > 0 && from.faultless())
+                .flatMap(from -> from.remembered().lastStep().stream())
+                .findFirst()
+                .flatMap(moved ->
+                        situation.pending(moved.plus(situation.failback().holdDown())));
     }
 
     /** The room of a limited CDN that users have just left in another region is not refilled at once, because the outage may spread. */

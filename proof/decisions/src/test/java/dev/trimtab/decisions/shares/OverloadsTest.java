@@ -746,4 +746,17 @@ class OverloadsTest {
                 end 50m
                 """).shares().getLast().bp().get("c")).isLessThan(7_000);
     }
+
+    @ParameterizedTest
+    @CsvSource({"21m, b", "23m, a"})
+    void the_one_answer_returns_one_hold_down_after_an_overload(String end, String serving) {
+        assertThat(Runs.lastShares("""
+                provider dns1 rfc2136
+                edge a weight=70 capacity=90%
+                edge b weight=30
+                0m demand 84%
+                2m demand 91%
+                4m demand 84%
+                """ + "end " + end)).containsOnlyKeys(serving);
+    }
 }
