@@ -18,6 +18,9 @@ record FullOrigin(Situation situation, Refused refused, BiConsumer<RegionId, Str
 
     /** Returns those who still wait. */
     List<Users> makeRoom(Allocation allocation, List<Users> waiting) {
+        if (situation.oneAnswer()) {
+            return waiting;
+        }
         List<Users> left = waiting;
         for (Limit origin : allocation.reached().stream().filter(Limit::origin).toList()) {
             left = makeRoom(allocation, origin, left);
@@ -63,7 +66,7 @@ record FullOrigin(Situation situation, Refused refused, BiConsumer<RegionId, Str
     /** The users of an origin without weight, on their way to a sorry page that is due. */
     private List<Users> directUsers(Limit limit, Allocation allocation) {
         return limit.regions().stream()
-                .filter(region -> !situation.oneAnswer() && !situation.pinned(region))
+                .filter(region -> !situation.pinned(region))
                 .map(region -> situation.target(region, limit.cdn()))
                 .filter(origin -> origin.weight() == 0 && !refused.refuses(origin))
                 .map(origin -> new Users(origin, allocation.heldBp(origin), duePages(origin)))

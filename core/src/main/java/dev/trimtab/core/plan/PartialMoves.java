@@ -442,11 +442,12 @@ record PartialMoves(Situation situation, RegionId region, Planner.Refused refuse
     private static boolean noEdgeServesWell(Target from, Target origin) {
         Predicate<Target> farWorse = edge ->
                 edge.faults().errorsSince().isPresent() && TargetComparison.large(edge.verdict(), origin.verdict());
+        if (!farWorse.test(from) || !origin.faultlessByAllProbes()) {
+            return false;
+        }
         CapacityLimits limits = from.situation().limits();
         // With one answer, the rule live-edge lets all users leave only if the other edges are down or drained.
-        return farWorse.test(from)
-                && origin.faultlessByAllProbes()
-                && limits.of(origin).stream().noneMatch(limits::drifts)
+        return limits.of(origin).stream().noneMatch(limits::drifts)
                 && from.others()
                         .filter(Target::edge)
                         .allMatch(other -> other.leaving() || (!from.situation().oneAnswer() && farWorse.test(other)));

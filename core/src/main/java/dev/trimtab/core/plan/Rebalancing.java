@@ -169,8 +169,8 @@ record Rebalancing(Situation situation, CapacityLimits limits, Goals goals, BiCo
                 || limits.of(to).stream().noneMatch(limit -> !limit.origin() && limits.drifts(limit))) {
             return Optional.empty();
         }
-        return to.others()
-                .filter(from -> from.heldBp() > 0 && from.faultless())
+        return to.othersWithUsers()
+                .filter(Target::faultless)
                 .flatMap(from -> from.remembered().lastStep().stream())
                 .findFirst()
                 .flatMap(moved ->

@@ -594,10 +594,7 @@ final class ReturnConditions {
         if (!target.edge() || !verdict.slowOnly()) {
             return Optional.empty();
         }
-        List<Verdict> serving = target.others()
-                .filter(other -> other.heldBp() > 0)
-                .map(Target::verdict)
-                .toList();
+        List<Verdict> serving = target.othersWithUsers().map(Target::verdict).toList();
         boolean keepsUp = serving.stream()
                         .allMatch(other -> other.slowOnly() && TargetComparison.keepsUp(verdict, other))
                 && target.others()

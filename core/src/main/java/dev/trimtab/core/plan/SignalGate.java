@@ -30,7 +30,7 @@ final class SignalGate {
 
     /** A reading may be a short peak, and nothing would undo the move. So it must not move all users, nor any to many errors. */
     private static boolean farBetterThanAllInUse(Target to) {
-        List<Target> serving = to.others().filter(from -> from.heldBp() > 0).toList();
+        List<Target> serving = to.othersWithUsers().toList();
         return !to.situation().oneAnswer()
                 && errorRatio(to) < TargetComparison.FEW
                 && !serving.isEmpty()

@@ -59,6 +59,11 @@ record Target(Situation situation, RegionId region, CdnId cdn) {
         return situation.probed(region).filter(other -> !other.cdn.equals(cdn));
     }
 
+    /** Those of them that serve users now. */
+    Stream<Target> othersWithUsers() {
+        return others().filter(other -> other.heldBp() > 0);
+    }
+
     CdnSpec spec() {
         return situation.spec().cdn(cdn);
     }

@@ -198,13 +198,11 @@ final class Blockers {
 
     /** The shares that the planner wants. A drain or pin that a rule holds says nothing about a failover, unless it drains the target. */
     static Optional<Shares> wanted(NameView name, RegionId region, CdnId target) {
-        boolean drained = new Interventions(name.interventions())
-                .drainOf(name.spec().name(), region, target)
-                .isPresent();
-        return name.decision()
-                .wanted()
-                .filter(any -> drained || name.decision().refusal().isEmpty())
-                .map(plan -> plan.in(region));
+        boolean aboutTarget = name.decision().refusal().isEmpty()
+                || new Interventions(name.interventions())
+                        .drainOf(name.spec().name(), region, target)
+                        .isPresent();
+        return name.decision().wanted().filter(any -> aboutTarget).map(plan -> plan.in(region));
     }
 
     /** The share that the planner would leave on the target. */
