@@ -243,7 +243,7 @@ public record RemovedCdns(Situation situation, CapacityLimits limits, BiConsumer
     Optional<Proposal> leave(Plan without) {
         boolean roomMayGrow =
                 situation.probedInAllRegions().anyMatch(to -> !to.healthy() || !to.rested() || to.drained());
-        if (awaitVerdict() || lackRoom(without, roomMayGrow)) {
+        if (awaitVerdict() || lackRoom(without, roomMayGrow) || justRecovered(without)) {
             return Optional.empty();
         }
         if (!missesFit(without)) {
@@ -256,6 +256,20 @@ public record RemovedCdns(Situation situation, CapacityLimits limits, BiConsumer
             }
         }
         return Proposal.of(situation, Why.REBALANCE, situation.published(), without, false);
+    }
+
+    /** Whether they would leave a working CDN for one whose outage has just ended. After a relapse, they could not come back. */
+    private boolean justRecovered(Plan without) {
+        List<Target> early = situation.allTargets().stream()
+                .filter(to -> to.edge() && to.usable() && to.shareIn(without) > to.heldBp())
+                .filter(to -> !to.rested()
+                        && !to.returns().worksAgain()
+                        && !to.returns().outageLongOver())
+                .filter(to -> !anyWasFailing(situation, to.region()))
+                .toList();
+        early.forEach(to -> noteWait(
+                to.region(), "until " + to + " has worked for " + ReturnConditions.WORSE_AFTER.toMinutes() + " min"));
+        return !early.isEmpty();
     }
 
     /** A region without any reports does not delay the others. */

@@ -6,6 +6,7 @@ import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.name.Shares;
 import dev.trimtab.core.plan.CapacityLimits;
+import dev.trimtab.core.plan.FailoverHarm;
 import dev.trimtab.core.plan.Move;
 import dev.trimtab.core.plan.Plan;
 import dev.trimtab.core.plan.RemovedCdns;
@@ -68,8 +69,8 @@ public final class TargetRules {
     /** Keeps the share of the last usable edge in a region. */
     public static final SafetyRule LIVE_EDGE = new SafetyRule(
             Intervention.Drain.LIVE_EDGE,
-            "a plan removing a region's last usable edge (a single answer may leave if all others are down), or a command sending a removed CDN's users to unusable targets (drains: also full ones)."
-                    + " Also an unpublished pin giving more users to a target that has failed since: only its recovery or a new pin lifts this",
+            "a plan removing a region's last usable edge (single answers may leave if all others are down), or sending a removed CDN's users to unusable or full targets (pins: only unusable; failovers: if harming twice as many as they help)."
+                    + " Also an unpublished pin favouring a target that failed since, until it recovers or is pinned again",
             "another healthy edge",
             TargetRules::liveEdge);
 
@@ -262,13 +263,13 @@ public final class TargetRules {
             }
             fewest = Math.min(fewest, after);
         }
-        if (input.move() == Move.OPERATOR) {
-            boolean pin = input.changesPinnedRegion();
-            Optional<String> harm = RemovedCdns.harmOfCommand(input.situation(), input.wanted(), pin);
-            if (harm.isPresent()) {
-                return LIVE_EDGE.holds(
-                        harm.get(), "working targets with enough capacity, or configuring that CDN again");
-            }
+        Optional<String> harm = switch (input.move()) {
+            case OPERATOR -> RemovedCdns.harmOfCommand(input.situation(), input.wanted(), input.changesPinnedRegion());
+            case ESCAPE -> new FailoverHarm(input.situation()).of(input.wanted());
+            case FIRST, REBALANCE, RETURN -> Optional.empty();
+        };
+        if (harm.isPresent()) {
+            return LIVE_EDGE.holds(harm.get(), "working targets with enough capacity, or configuring that CDN again");
         }
         return LIVE_EDGE.allows("every region keeps at least " + fewest + " usable edges, needs " + EDGES_MIN);
     }

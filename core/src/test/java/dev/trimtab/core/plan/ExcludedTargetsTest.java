@@ -69,6 +69,18 @@ class ExcludedTargetsTest {
     }
 
     @Test
+    void a_failover_waits_if_it_harms_twice_as_many_users_of_a_removed_cdn() {
+        publishAndRemoveC();
+        List.of(A, B, ORIGIN).forEach(cdn -> bench.says(EU, cdn, State.UNHEALTHY, 1));
+        bench.says(AF, B, State.UNHEALTHY, 1);
+
+        bench.after(MOMENT);
+
+        assertThat(bench.share(EU, C)).isEqualTo(5_000);
+        assertThat(bench.offered().heldBy().orElseThrow().reason()).contains("that harms 25 % of all users");
+    }
+
+    @Test
     void users_of_a_removed_cdn_get_no_dead_edge_in_a_region_whose_failover_waits() {
         bench.cdn(Specs.edge(B).regionCapBp(EU, 1_000));
         bench.cdn(Specs.origin(ORIGIN).maxShareBp(1));

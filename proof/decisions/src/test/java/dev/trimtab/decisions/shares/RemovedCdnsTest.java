@@ -411,4 +411,97 @@ class RemovedCdnsTest {
                 end 26m
                 """.formatted(event))).isEqualTo(Map.of("a", 100, "b", 9_900));
     }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "static s"})
+    void a_small_failover_does_not_take_the_site_from_far_more_of_their_users(String page) {
+        String text = """
+                region default 30%%
+                region de 70%%
+                edge a weight=50
+                edge b weight=30
+                edge c weight=20
+                %s
+                1m fail a 100%% de
+                1m fail c 100%% de
+                3m remove b
+                10m fail c 100%% default
+                end 15m
+                """.formatted(page);
+
+        assertThat(allShares(text).getLast()).isEqualTo(Map.of("b", 10_000));
+        assertThat(Runs.alarms(text))
+                .contains("blocker=built-in-rule", "that harms 70 % of all users, and the failover helps at most 6 %");
+    }
+
+    @Test
+    void a_failover_goes_on_if_it_helps_half_as_many_users_as_it_harms() {
+        assertThat(lastSharesIn("default", """
+                region de 50%
+                edge a weight=60
+                edge b weight=30
+                edge c weight=10
+                1m fail a 100% de
+                1m fail c 100% de
+                3m remove b
+                10m fail a 100% default
+                end 11m
+                """)).isEqualTo(Map.of("c", 10_000));
+    }
+
+    @Test
+    void they_get_the_sorry_page_when_the_origin_behind_all_cdns_is_down() {
+        assertThat(lastShares("""
+                edge a weight=90
+                edge b weight=10 capacity=20%
+                origin o capacity=5%
+                static s
+                1m remove a
+                5m fail a 100% *
+                5m fail b 100% *
+                5m fail o 100% *
+                end 10m
+                """)).isEqualTo(Map.of("s", 10_000));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"15m, b", "16m, a"})
+    void their_users_wait_five_minutes_for_a_cdn_that_has_just_recovered(String end, String cdn) {
+        assertThat(lastShares("""
+                edge a weight=70
+                edge b weight=30
+                1m fail a 100% *
+                3m remove b
+                10m fail a 0% *
+                end\s""" + end)).isEqualTo(Map.of(cdn, 10_000));
+    }
+
+    @Test
+    void users_of_a_dead_removed_cdn_do_not_wait_for_one_that_has_just_recovered() {
+        assertThat(lastShares("""
+                edge a weight=70
+                edge b weight=30
+                1m fail a 100% *
+                2m fail b 100% *
+                3m remove b
+                10m fail a 0% *
+                end 12m
+                """)).isEqualTo(Map.of("a", 10_000));
+    }
+
+    @Test
+    void what_silent_agents_saw_long_ago_holds_no_failover_for_them() {
+        assertThat(lastSharesIn("default", """
+                region de 50%
+                edge a weight=50
+                edge b weight=30
+                edge c weight=20
+                1m fail a 100% de
+                1m fail c 100% de
+                2m silent de-0,de-1,de-2
+                3m remove b
+                20m fail c 100% default
+                end 21m
+                """)).isEqualTo(Map.of("a", 10_000));
+    }
 }
