@@ -6,11 +6,12 @@ package dev.trimtab.core.health;
  * @param failing the part of their requests that fail
  * @param last the same in the {@link Evidence#last} probes, which show a new fault first
  * @param down the part of the users who are in regions where a quorum of networks sees it down
+ * @param lastSeenDown the same for regions that have lost their quorum since, without a sign of a recovery
  * @param uneven whether it serves most requests in one region, and fails clearly more in another
  */
-public record AffectedUsers(FailureEstimate failing, double last, double down, boolean uneven) {
+public record AffectedUsers(FailureEstimate failing, double last, double down, double lastSeenDown, boolean uneven) {
     /** For a target without failed probes. */
-    static final AffectedUsers NONE = new AffectedUsers(new FailureEstimate(0, 0, 0), 0, 0, false);
+    static final AffectedUsers NONE = new AffectedUsers(new FailureEstimate(0, 0, 0), 0, 0, 0, false);
 
     /** The part of the requests that fail, or have just begun to. */
     public double failingNow() {

@@ -95,6 +95,8 @@ final class AllAgentsOfAnswer {
     private static boolean clean(TargetEvaluation target) {
         return target.evidence().present().failed() == 0
                 && target.evidence().window().failed() == 0
-                && !target.nameUnresolvable();
+                && !target.nameUnresolvable()
+                && target.checks().stream()
+                        .noneMatch(check -> check.checkState().lastProbesFailed());
     }
 }

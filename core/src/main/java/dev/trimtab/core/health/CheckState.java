@@ -205,7 +205,12 @@ record CheckState(
 
     /** Whether it is unhealthy, and its last {@value #LASTING_PROBES} probes failed. */
     boolean keepsFailing() {
-        return state() == HealthState.UNHEALTHY && newest(LASTING_PROBES).failed() == LASTING_PROBES;
+        return state() == HealthState.UNHEALTHY && lastProbesFailed();
+    }
+
+    /** Whether its last {@value #LASTING_PROBES} probes failed, however old they are. */
+    boolean lastProbesFailed() {
+        return newest(LASTING_PROBES).failed() == LASTING_PROBES;
     }
 
     /** How many of the newest probes passed without a failure between them. */

@@ -82,7 +82,8 @@ record RegionsOfAnswer(List<Region> regions) {
                 .anyMatch(good -> reporting.stream().anyMatch(bad -> bad.failing.clearlyAbove(good.failing)));
         double last =
                 mean(counted, region -> region.evaluation.evidence().last().ratio());
-        return Optional.of(new AffectedUsers(failing, last, part(counted, Region::down), uneven));
+        double lastSeenDown = part(regions, region -> region.evaluation.lastSeenDown());
+        return Optional.of(new AffectedUsers(failing, last, part(counted, Region::down), lastSeenDown, uneven));
     }
 
     /** The part of the requests that failed in the window; empty without probes. */

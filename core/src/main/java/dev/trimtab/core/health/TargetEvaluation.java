@@ -269,6 +269,19 @@ final class TargetEvaluation {
         return known() && quorumAndHalf(networks.cardinality());
     }
 
+    /** Whether too few networks report, a quorum saw it down when they last did, and no remaining agent sees it work. */
+    boolean lastSeenDown() {
+        if (known() || votes.stream().anyMatch(vote -> vote.state() == HealthState.HEALTHY)) {
+            return false;
+        }
+        long networks = counted.stream()
+                .filter(one -> one.kind().userPath() && one.checkState().lastProbesFailed())
+                .mapToInt(CheckView::network)
+                .distinct()
+                .count();
+        return networks >= quorum.networks();
+    }
+
     /** Whether more of the newest probes failed, over all networks, than a brownout explains. */
     private boolean exceedsBrownout(ProbeId probe, int newest, DetectSpec detect, Instant now) {
         ProbeCounts probes = ProbeCounts.NONE;

@@ -383,7 +383,9 @@ final class ReturnConditions {
 
     /** Whether this moment counts for its hold-down. */
     boolean clean() {
-        return (healthyEnough() && !target.failsMoreThanNormal(Target.CLEAN_ALPHA))
+        return (healthyEnough()
+                        && !target.failsMoreThanNormal(Target.CLEAN_ALPHA)
+                        && SharedAnswer.outage(target).isEmpty())
                 || (situation.originStandsIn(target.region()) && OriginErrors.mayExplain(target));
     }
 
@@ -659,6 +661,9 @@ final class ReturnConditions {
         return left.returnsAt()
                 .flatMap(situation::pending)
                 .map(end -> until(end) + " (hold-down)")
+                .or(() -> SharedAnswer.outage(target)
+                        .filter(any -> target.healthy())
+                        .map(why -> ", because " + why))
                 .orElseGet(() -> switch (left) {
                     case TargetState.Away any when target.is(Verdict.State.UNKNOWN) -> " until it has a verdict";
                     case TargetState.Out out -> " until it has been healthy for " + out.holdDownText() + whySlow();

@@ -4,6 +4,7 @@ import dev.trimtab.core.health.AffectedUsers;
 import dev.trimtab.core.health.Verdict;
 import dev.trimtab.core.name.Shares;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -27,10 +28,35 @@ final class SharedAnswer {
 
     /** Holds a move to a target with errors that is not certain to help. */
     static Optional<String> noGain(Target from, Target to) {
+        if (both(from, to, (left, taken) -> taken.failingNow() >= TargetComparison.GAIN_MIN && !gains(left, taken))) {
+            return Optional.of(to + " is not clearly better for all regions that get this answer ("
+                    + inWords(to.verdict()) + ", " + inWords(from.verdict()) + ")");
+        }
+        return notSeenToRecover(from, to).map(why -> to + " takes no users, because " + why);
+    }
+
+    /**
+     * An outage does not end because its agents fall silent. It holds a move unless the source is as bad. The wait ends after the longest
+     * hold-down if few users are at risk, or if the source is an origin or is full.
+     */
+    private static Optional<String> notSeenToRecover(Target from, Target to) {
+        Situation situation = to.situation();
+        double down = lastSeenDown(to);
+        if (down == 0 || down <= Math.max(lastSeenDown(from), from.failureRatio())) {
+            return Optional.empty();
+        }
+        boolean canStay = down > TargetComparison.LARGE
+                && from.edge()
+                && !situation.limits().full(from);
+        Instant waitEnds = to.verdict().sameUseSince().plus(situation.failback().holdDownMax());
         return Guard.when(
-                both(from, to, (left, taken) -> taken.failingNow() >= TargetComparison.GAIN_MIN && !gains(left, taken)),
-                () -> to + " is not clearly better for all regions that get this answer (" + inWords(to.verdict())
-                        + ", " + inWords(from.verdict()) + ")");
+                canStay || !situation.reached(waitEnds),
+                () -> "it was last seen down for " + percent(down)
+                        + " of the users who get this answer, where too few agents report now");
+    }
+
+    private static double lastSeenDown(Target target) {
+        return users(target.verdict()).map(AffectedUsers::lastSeenDown).orElse(0.0);
     }
 
     /**
@@ -89,12 +115,15 @@ final class SharedAnswer {
                                 !origin.edge() && edge.situation().limits().roomFor(Target::leaving, origin));
     }
 
-    /** Why users who can wait do not go to a target: some of them are on one that {@link #comesBefore}. */
+    /** Why users who can wait do not go to a target: some of them are better off where they are. */
     static Optional<String> outage(Target to) {
         return users(to.verdict())
                 .filter(any -> to.others().anyMatch(from -> from.heldBp() > 0 && comesBefore(from, to)))
                 .map(users -> "it is down for " + percent(users.down())
-                        + " of the users who get this answer (until it works for them)");
+                        + " of the users who get this answer (until it works for them)")
+                .or(() -> to.othersWithUsers()
+                        .flatMap(from -> notSeenToRecover(from, to).stream())
+                        .findFirst());
     }
 
     /** Whether a sorry page would take the site from users whom the target serves. */

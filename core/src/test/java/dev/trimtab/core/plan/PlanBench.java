@@ -201,7 +201,7 @@ final class PlanBench {
     /** Adds to a verdict that the CDN is down for this part of the users who get the answer of {@code default}. */
     void affects(CdnId cdn, double down) {
         AffectedUsers users =
-                new AffectedUsers(new FailureEstimate(down, down, down), down, down, down > 0 && down < 1);
+                new AffectedUsers(new FailureEstimate(down, down, down), down, down, 0, down > 0 && down < 1);
         verdicts.get(RegionId.DEFAULT)
                 .compute(cdn, (id, old) -> copy(old, old.evidence().with(users), old.proof()));
     }

@@ -291,6 +291,45 @@ class RegionsWithOneAnswerTest {
                         "all_targets_red", "all-targets-red", "at once", "after taking the users", "what they share");
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"5m silent de-0,de-1", "5m silent de-0,de-1,de-2", "5m silent de-0,de-1,de-2\n8m fail b 20% *"})
+    void an_outage_does_not_end_because_its_agents_fall_silent(String events) {
+        assertThat(answers("edge b weight=40\n" + events)).containsExactly("a", "b");
+    }
+
+    @Test
+    void the_hold_down_begins_when_a_remaining_agent_sees_the_recovery() {
+        String events = "edge b weight=40\n5m silent de-0,de-1\n30m fail a 0% *\n";
+
+        assertThat(answers(events + "end 50m")).containsExactly("a", "b");
+        assertThat(answers(events + "end 52m")).containsExactly("a", "b", "a");
+    }
+
+    @Test
+    void users_of_a_dead_cdn_go_to_one_that_was_last_seen_down_in_a_silent_region() {
+        assertThat(answers("edge b weight=40\n5m silent de-0,de-1,de-2\n8m fail b 100% *"))
+                .containsExactly("a", "b", "a");
+    }
+
+    @Test
+    void a_cdn_that_was_last_seen_down_is_no_worse_than_another_such_one() {
+        assertThat(answers("""
+                edge b weight=40
+                1m fail b 100% de
+                5m silent de-0,de-1,de-2
+                30m weight b 100
+                """).getLast()).isEqualTo("b");
+    }
+
+    @Test
+    void users_of_an_origin_do_not_wait_for_silent_agents_for_ever() {
+        String events = "origin o\n5m silent de-0,de-1,de-2\n";
+
+        assertThat(answers(events)).containsExactly("a", "o");
+        assertThat(answers(events + "end 70m")).containsExactly("a", "o", "a");
+    }
+
     private static List<String> answersUntil30m(String events) {
         return answersIn(MOST_USERS_IN_FR + "end 30m\n" + events.replace(';', '\n'));
     }
