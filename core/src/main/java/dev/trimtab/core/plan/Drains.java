@@ -79,18 +79,20 @@ record Drains(Situation situation, RegionId region, Planner.Refused refused) imp
     }
 
     /**
-     * Whether a drain waits for the verdict on a target. One that has been UNKNOWN only since the drain began may be new, or its
-     * fault may be the reason why the users are still here. One whose last verdict was a failure needs an override,
-     * unless the users have {@link #littleToLose}.
+     * Whether a drain waits for the verdict on a target. One that has been UNKNOWN only since the drain began may be new or broken, so
+     * the remaining agents must see it work. One whose last verdict was a failure needs an override, unless the users have
+     * {@link #littleToLose}.
      */
     private static boolean awaitsVerdict(Intervention.Drain drain, Target from, Target to) {
         return (to.is(Verdict.State.UNKNOWN)
-                        && to.verdict().since().isAfter(drain.claim().since()))
+                        && to.verdict().since().isAfter(drain.claim().since())
+                        && !to.seenToWork())
                 || (to.mayStillFail() && !littleToLose(from, to) && !drain.overridesLiveEdge());
     }
 
     /** Whether the drained target is probably down, and the other one is not more likely to be. */
     private static boolean littleToLose(Target from, Target to) {
-        return to.seenToReplace(from) || (from.mayStillFail() && (from.failsWhereKnown() || !to.failsWhereKnown()));
+        return to.seenToReplace(from)
+                || ((from.mayStillFail() || from.servesNothing()) && (from.failsWhereKnown() || !to.failsWhereKnown()));
     }
 }

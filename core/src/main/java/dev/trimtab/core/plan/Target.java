@@ -339,6 +339,11 @@ record Target(Situation situation, RegionId region, CdnId cdn) {
                         .equals(Set.of(Verdict.State.UNKNOWN, Verdict.State.UNHEALTHY));
     }
 
+    /** Whether it has no verdict here, and is down in a network that still reports. */
+    boolean downWithoutQuorum() {
+        return is(Verdict.State.UNKNOWN) && downIn().isPresent();
+    }
+
     /** Whether it has no verdict here, but the remaining agents have 20 recent probes without a failure, and no signal shows errors. */
     boolean seenToWork() {
         ProbeCounts window = verdict().evidence().window();

@@ -104,7 +104,7 @@ public final class TargetMemory {
         StateWithRelapses remembered = target.remembered();
         Optional<Intervention.Drain> drain = target.drain();
         if (drain.isPresent()) {
-            return remembered.with(new TargetState.Drained(drain.get().id(), outDuringDrain(target)));
+            return drained(target, drain.get());
         }
         if (target.hiddenByGate()) {
             // It could never complete a hold-down. It gets users only after a new proof through the open gate.
@@ -315,13 +315,22 @@ public final class TargetMemory {
         return later.complete(target.region(), target.cdn());
     }
 
+    /** A new outage soon after a return is a relapse during a drain, too. */
+    private StateWithRelapses drained(Target target, Intervention.Drain drain) {
+        StateWithRelapses remembered = target.remembered();
+        boolean newOutage = target.unhealthy() && target.state().out().isEmpty() && !target.reduced();
+        return remembered
+                .with(newOutage && target.justBack() ? remembered.relapses().oneMore(now) : remembered.relapses())
+                .with(new TargetState.Drained(drain.id(), outDuringDrain(target)));
+    }
+
     /** The fault that a drained CDN had before, or has had since, with the present progress of its hold-down. One that ends is reduced without a fault. */
     private Optional<TargetState.Out> outDuringDrain(Target target) {
         Optional<TargetState.Out> before = target.state() instanceof TargetState.Eased eased && !target.ending()
                 ? Optional.of(new TargetState.Out(eased.steppedAt(), eased.holdDown(), eased.cleanSince()))
                 : target.state().out();
         return before.or(() -> Optional.of(new TargetState.Out(now, failback.holdDown(), Optional.empty()))
-                        .filter(any -> target.unhealthy() || wouldLoseUsers(target)))
+                        .filter(any -> target.unhealthy() || target.downWithoutQuorum() || wouldLoseUsers(target)))
                 .map(out -> noted(target, out));
     }
 

@@ -777,4 +777,63 @@ class DrainsTest {
                 end 9m
                 """)).containsOnlyKeys("b");
     }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "5m restart"})
+    void an_unwritten_drain_goes_on_while_the_remaining_agent_sees_its_destination_work(String event) {
+        assertThat(lastShares("""
+                edge a weight=70
+                edge b weight=30
+                1m api dns1 fails
+                2m fail a 100% *
+                3m drain d a * until 1h
+                4m silent default-0,default-1
+                6m api dns1 works
+                end 12m
+                """ + event)).isEqualTo(Map.of("b", 10_000));
+    }
+
+    @Test
+    void users_of_a_dead_cdn_are_drained_to_one_whose_recovery_too_few_agents_have_seen() {
+        assertThat(lastSharesIn("de", """
+                region de 50%
+                edge a weight=70
+                edge b weight=30
+                1m fail b 100% *
+                2m fail b 0% *
+                2m silent de-1
+                2m blind b
+                13m fail a 100% *
+                15m drain d a * until 30m
+                end 16m
+                """)).isEqualTo(Map.of("b", 10_000));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"39m, 0", "41m, 100"})
+    void a_hold_down_follows_an_outage_that_was_drained_without_a_quorum(String end, int bp) {
+        assertThat(lastShares("""
+                edge a weight=70
+                edge b weight=30
+                1m silent default-0,default-1
+                3m fail a 100% *
+                5m drain d a * until 15m
+                19m fail a 0% *
+                20m heard default-0,default-1
+                end\s""" + end).getOrDefault("a", 0)).isEqualTo(bp);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"69m, 0", "71m, 100"})
+    void a_relapse_during_a_drain_doubles_the_hold_down(String end, int bp) {
+        assertThat(lastShares("""
+                edge a weight=70
+                edge b weight=30
+                1m fail a 100% *
+                5m fail a 0% *
+                27m drain d a * until 30m
+                28m fail a 100% *
+                29m fail a 0% *
+                end\s""" + end).getOrDefault("a", 0)).isEqualTo(bp);
+    }
 }
