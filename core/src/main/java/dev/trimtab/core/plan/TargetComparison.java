@@ -3,6 +3,7 @@ package dev.trimtab.core.plan;
 import dev.trimtab.core.health.Attribution;
 import dev.trimtab.core.health.Evidence;
 import dev.trimtab.core.health.FailureEstimate;
+import dev.trimtab.core.health.HealthState;
 import dev.trimtab.core.health.ProbeCounts;
 import dev.trimtab.core.health.Verdict;
 import java.time.Duration;
@@ -387,7 +388,9 @@ public final class TargetComparison {
         if (slow && muchFaster(left, taken) && !failsMore(taken, left)) {
             return true;
         }
-        if (!(slow || halfAsOften(left.fresh(), taken.fresh())) || justEnded(left) || mayShareFault(from, to)) {
+        if (!(slow || halfAsOften(left.fresh(), newestAtDestination(to)))
+                || justEnded(left)
+                || mayShareFault(from, to)) {
             return false;
         }
         boolean over = left.fresh().probes() > 0
@@ -396,8 +399,17 @@ public final class TargetComparison {
         if (!over && lowerBound(left.trimmed(), taken.halfHour(), GAIN_80) >= GAIN_MIN) {
             return true;
         }
-        return lowerBound(left.fresh(), taken.fresh(), GAIN_999) >= GAIN_MIN
+        return lowerBound(left.fresh(), newestAtDestination(to), GAIN_999) >= GAIN_MIN
                 && left.trimmed().exceeds(left.cleanLimit(), 0.001);
+    }
+
+    /** {@link Evidence#fresh} leaves out outages. One that goes on in some networks counts, because their users would get it. */
+    private static ProbeCounts newestAtDestination(Verdict to) {
+        Evidence evidence = to.evidence();
+        boolean downSomewhere = to.votes().stream().anyMatch(vote -> vote.state() == HealthState.UNHEALTHY);
+        return downSomewhere && evidence.present().ratio() > evidence.fresh().ratio()
+                ? evidence.present()
+                : evidence.fresh();
     }
 
     /** The numbers with which {@link #gains} was false for a target with errors. */
@@ -405,8 +417,8 @@ public final class TargetComparison {
         Evidence left = from.evidence();
         return justEnded(left)
                 ? "its last " + left.passedInARow() + " probes passed, so the fault may be over"
-                : to.target().cdn() + " is not proven to fail half as often and 4 points less (outside outages, "
-                        + to.evidence().fresh() + " newest probes failed there, " + left.fresh() + " at "
+                : to.target().cdn() + " is not proven to fail half as often and 4 points less (outside past outages, "
+                        + newestAtDestination(to) + " newest probes failed there, " + left.fresh() + " at "
                         + from.target().cdn() + ")";
     }
 
@@ -526,7 +538,7 @@ public final class TargetComparison {
     /** Whether the newest probes make a gain likely. Enough to join a region where the gain is proven. */
     static boolean likelyGain(Verdict from, Verdict to) {
         ProbeCounts left = from.evidence().fresh();
-        ProbeCounts taken = to.evidence().fresh();
+        ProbeCounts taken = newestAtDestination(to);
         return halfAsOften(left, taken)
                 && lowerBound(left, taken, GAIN_95) >= GAIN_MIN
                 && !justEnded(from.evidence())

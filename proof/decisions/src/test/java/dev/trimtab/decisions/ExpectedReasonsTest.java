@@ -409,7 +409,7 @@ class ExpectedReasonsTest {
                 end 15m
                 """).toString())
                 .containsPattern(
-                        "keeps 50 %: b is not proven to fail half as often and 4 points less \\(outside outages, 0 of \\d+ newest")
+                        "keeps 50 %: b is not proven to fail half as often and 4 points less \\(outside past outages, 0 of \\d+ newest")
                 .containsPattern("keeps 40 %: its last \\d+ probes passed")
                 .contains("keeps 25 %: these users leave only if it fails 20 points more");
     }

@@ -557,4 +557,17 @@ class PartialFaultsTest {
                 end 20m
                 """.formatted(settings))).containsEntry("a", 100);
     }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 3})
+    void users_do_not_leave_errors_for_nearly_as_many_in_one_network(int seed) {
+        assertThat(Runs.allShares("""
+                settings default scheduled=true networks=5
+                edge a weight=70
+                edge b weight=30
+                3m fail a 100% * only=network
+                10m fail b 25% *
+                end 1h
+                seed\s""" + seed)).containsExactly(Map.of("a", 7_000, "b", 3_000));
+    }
 }
