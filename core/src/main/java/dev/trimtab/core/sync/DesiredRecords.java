@@ -18,6 +18,7 @@ import dev.trimtab.core.spec.NameSpec;
 import dev.trimtab.core.spec.PublishSpec;
 import dev.trimtab.core.spec.TargetSpec;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -145,21 +146,46 @@ public record DesiredRecords(
     /**
      * Why a change waits: it would move users to targets that are {@link TargetRisks#avoided}. A
      * drain, a pin or the mode may keep a plan that is older than a fault. A provider that is behind, or another writer, then serves users
-     * better. Empty records and unknown addresses are always replaced, because no target loses users then.
+     * better. Empty records are always replaced, and so are unknown addresses that no removed CDN explains.
      */
     Optional<String> toFailingTarget(Change change) {
         ServedShares before = ServedShares.of(change.from());
         ServedShares after = ServedShares.of(change.wanted());
         Map<TargetStates.Key, Integer> gainsBp = new TreeMap<>();
         for (RegionId region : publication.plan().shares().keySet()) {
+            // What the targets gain in sum comes from addresses that belong to none of them.
+            int fromUnknownBp = 0;
             for (TargetSpec target : name.targets()) {
                 int gainBp = after.shareBp(region, target.answer()) - before.shareBp(region, target.answer());
                 if (Math.abs(gainBp) >= Shares.PROVIDER_ROUNDING_BP) {
                     gainsBp.put(new TargetStates.Key(region, target.cdn()), gainBp);
                 }
+                fromUnknownBp += gainBp;
+            }
+            Optional<TargetStates.Key> removed = workingRemovedCdn(region);
+            if (removed.isPresent() && fromUnknownBp >= Shares.PROVIDER_ROUNDING_BP) {
+                gainsBp.put(removed.get(), -fromUnknownBp);
             }
         }
         return targets.worse(gainsBp) ? Optional.of(TO_FAILING_TARGET) : Optional.empty();
+    }
+
+    /**
+     * A removed CDN to count unknown addresses for; any will do, unless one had failed. Empty for a failover or a command, whose harm to
+     * these users the safety rules have judged.
+     */
+    private Optional<TargetStates.Key> workingRemovedCdn(RegionId region) {
+        List<TargetStates.Key> removed = targetStates.byRegionAndCdn().keySet().stream()
+                .filter(key ->
+                        key.region().equals(region) && name.target(key.cdn()).isEmpty())
+                .toList();
+        boolean worked = removed.stream()
+                .allMatch(key -> targetStates
+                        .of(region, key.cdn())
+                        .faults()
+                        .failingSince()
+                        .isEmpty());
+        return removed.stream().findFirst().filter(any -> worked && publication.move() == Move.REBALANCE);
     }
 
     /** Whether the served records send users to a failing target and the plan does not. */

@@ -504,4 +504,20 @@ class RemovedCdnsTest {
                 end 21m
                 """)).isEqualTo(Map.of("a", 10_000));
     }
+
+    @ParameterizedTest
+    @CsvSource({"14m, 7020", "17m, 0"})
+    void a_recovered_provider_keeps_their_users_while_the_other_cdn_is_dead(String end, int bp) {
+        assertThat(Runs.lastSharesAt("q", """
+                edge a weight=70
+                edge b weight=30
+                provider p powerdns
+                provider q route53
+                0m api q fails
+                1m remove a
+                5m fail b 100% *
+                7m api q works
+                15m fail b 0% *
+                end\s""" + end).getOrDefault("a", 0)).isEqualTo(bp);
+    }
 }
