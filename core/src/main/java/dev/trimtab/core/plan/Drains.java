@@ -36,6 +36,9 @@ record Drains(Situation situation, RegionId region, Planner.Refused refused) imp
                 .or(() -> Guard.when(
                         !drain.overridesLiveEdge() && bringsManyErrors(from, to),
                         () -> to + " has many errors (" + to.healthInNumbers() + ")"))
+                .or(() -> SharedAnswer.notSeenToRecover(from, to)
+                        .filter(any -> !drain.overridesLiveEdge())
+                        .map(why -> to + " takes users only with an override of live-edge, because " + why))
                 .or(() -> badDetour(from, to));
     }
 

@@ -39,7 +39,7 @@ final class SharedAnswer {
      * An outage does not end because its agents fall silent. It holds a move unless the source is as bad. The wait ends after the longest
      * hold-down if few users are at risk, or if the source is an origin or is full.
      */
-    private static Optional<String> notSeenToRecover(Target from, Target to) {
+    static Optional<String> notSeenToRecover(Target from, Target to) {
         Situation situation = to.situation();
         double down = lastSeenDown(to);
         if (down == 0 || down <= Math.max(lastSeenDown(from), from.failureRatio())) {

@@ -330,6 +330,14 @@ class RegionsWithOneAnswerTest {
         assertThat(answers(events + "end 70m")).containsExactly("a", "o", "a");
     }
 
+    @Test
+    void a_drain_waits_for_a_cdn_that_was_last_seen_down_until_its_own_fails() {
+        String events = "edge b weight=40\n5m silent de-0,de-1\n8m drain d b * until 2h\n";
+
+        assertThat(answers(events)).containsExactly("a", "b");
+        assertThat(answers(events + "12m fail b 100% *")).containsExactly("a", "b", "a");
+    }
+
     private static List<String> answersUntil30m(String events) {
         return answersIn(MOST_USERS_IN_FR + "end 30m\n" + events.replace(';', '\n'));
     }
