@@ -113,6 +113,10 @@ record Overloads(Situation situation, CapacityLimits limits, CapacityLimits room
         if (limits.allow(plan) && situation.changedLately()) {
             return plan;
         }
+        Optional<Plan> bySurplus = onlyAboveGoals(refused, plan, recovered);
+        if (bySurplus.isPresent()) {
+            return bySurplus.get();
+        }
         Plan relieved = smallestRelief(refused, plan, recovered);
         Refused withoutOrigins = refused;
         for (Target to : gaining(plan, relieved)) {
@@ -124,10 +128,42 @@ record Overloads(Situation situation, CapacityLimits limits, CapacityLimits room
             return relieved;
         }
         // No region sends users to an origin if other regions can end the overload with faultless edges.
-        Plan toEdges = smallestRelief(withoutOrigins, plan, recovered);
-        boolean suffices = limits.excess(limits.exceeded(plan), toEdges) == 0
-                && gaining(plan, toEdges).stream().allMatch(to -> to.edge() && to.faultless());
-        return suffices ? toEdges : relieved;
+        return byFaultlessEdges(withoutOrigins, plan, recovered).orElse(relieved);
+    }
+
+    /**
+     * The relief in only those regions that have more users on a full CDN than their goal: the others would soon move theirs back. Empty
+     * if that puts the whole relief on a CDN that failed recently.
+     */
+    private Optional<Plan> onlyAboveGoals(Refused refused, Plan plan, Recovered recovered) {
+        List<Target> full = targetsOf(limits.exceeded(plan)).map(Full::target).toList();
+        if (situation.oneAnswer()
+                || full.stream().map(Target::region).distinct().count() < 2) {
+            return Optional.empty();
+        }
+        Plan goal = Goals.of(situation).shares().plan();
+        List<RegionId> aboveGoal = full.stream()
+                .filter(from -> from.shareIn(plan) > from.shareIn(goal) + Goals.ROUNDING_BP)
+                .map(Target::region)
+                .toList();
+        Refused elsewhere = refused;
+        for (RegionId region : situation.regions()) {
+            elsewhere = aboveGoal.contains(region) ? elsewhere : elsewhere.with(region);
+        }
+        if (elsewhere.equals(refused)) {
+            return Optional.empty();
+        }
+        return byFaultlessEdges(elsewhere, plan, recovered)
+                .filter(next -> gaining(plan, next).stream()
+                        .noneMatch(to -> to.remembered().afterFault()
+                                || situation.steps().limitsOverflowTo(to)));
+    }
+
+    /** The relief without what is refused, if it ends all overloads and sends users only to faultless edges. */
+    private Optional<Plan> byFaultlessEdges(Refused refused, Plan plan, Recovered recovered) {
+        return Optional.of(smallestRelief(refused, plan, recovered))
+                .filter(next -> limits.excess(limits.exceeded(plan), next) == 0
+                        && gaining(plan, next).stream().allMatch(to -> to.edge() && to.faultless()));
     }
 
     private List<Target> gaining(Plan before, Plan after) {

@@ -759,4 +759,35 @@ class OverloadsTest {
                 4m demand 84%
                 """ + "end " + end)).containsOnlyKeys(serving);
     }
+
+    @Test
+    void only_the_region_that_a_pin_has_left_above_its_goal_relieves_the_full_cdn() {
+        assertThat(Runs.run("""
+                region default 30%
+                region fr 70%
+                edge a weight=30
+                edge b weight=default:50,fr:10 capacity=50%
+                edge c weight=30
+                30s freeze f returns until 4m
+                1m pin p fr b=90%,a=10% until 3m
+                end 5m
+                """).shares())
+                .filteredOn(answer -> answer.t() >= 4 * 60)
+                .isNotEmpty()
+                .allMatch(answer -> answer.region().equals("fr"));
+    }
+
+    @Test
+    void a_cdn_in_its_hold_down_does_not_get_the_whole_relief() {
+        assertThat(Runs.lastSharesIn("fr", """
+                region fr 50%
+                edge a weight=50
+                edge b weight=50 capacity=85%
+                0s demand 100%
+                1m fail a 100% fr
+                3m fail a 0% fr
+                10m demand 140%
+                end 11m
+                """).get("a")).isBetween(1_000, 2_500);
+    }
 }
