@@ -959,6 +959,7 @@ class UndeliveredPlanTest {
         refusesWrites();
 
         assertThat(world.published().of(C)).isEqualTo(5_000);
+        assertThat(accepted().of(A) + accepted().of(B)).as("withdrawn").isEqualTo(5_000);
         PROBED.forEach(world::repair);
         world.run(Duration.ofMinutes(1));
         assertThat(world.published().of(C)).isZero();
