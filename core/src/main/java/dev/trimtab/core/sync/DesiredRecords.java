@@ -162,17 +162,18 @@ public record DesiredRecords(
                 }
                 fromUnknownBp += gainBp;
             }
-            Optional<TargetStates.Key> removed = workingRemovedCdn(region);
-            if (removed.isPresent() && fromUnknownBp >= Shares.PROVIDER_ROUNDING_BP) {
-                gainsBp.put(removed.get(), -fromUnknownBp);
+            if (fromUnknownBp >= Shares.PROVIDER_ROUNDING_BP
+                    && !change.from().answers().isEmpty()) {
+                int gainBp = -fromUnknownBp;
+                workingRemovedCdn(region).ifPresent(removed -> gainsBp.put(removed, gainBp));
             }
         }
         return targets.worse(gainsBp) ? Optional.of(TO_FAILING_TARGET) : Optional.empty();
     }
 
     /**
-     * A removed CDN to count unknown addresses for; any will do, unless one had failed. Empty for a failover or a command, whose harm to
-     * these users the safety rules have judged.
+     * One of the removed CDNs, which stands for all unknown addresses. Empty if any of them had failed. Also empty for a failover or a
+     * command: the safety rules have judged its harm to these users.
      */
     private Optional<TargetStates.Key> workingRemovedCdn(RegionId region) {
         List<TargetStates.Key> removed = targetStates.byRegionAndCdn().keySet().stream()

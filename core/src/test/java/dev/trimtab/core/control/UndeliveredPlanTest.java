@@ -28,6 +28,7 @@ import dev.trimtab.core.spec.FailureClass;
 import dev.trimtab.core.spec.NameSpec;
 import dev.trimtab.core.spec.TargetSpec;
 import dev.trimtab.core.sync.SyncStatus;
+import dev.trimtab.core.sync.Synchronizer;
 import dev.trimtab.fake.FakeDnsProvider;
 import dev.trimtab.fake.FakeDnsProvider.Condition;
 import dev.trimtab.fake.FakeDnsProvider.Fault;
@@ -963,6 +964,22 @@ class UndeliveredPlanTest {
         PROBED.forEach(world::repair);
         world.run(Duration.ofMinutes(1));
         assertThat(world.published().of(C)).isZero();
+    }
+
+    @Test
+    void lost_records_are_created_again_although_a_cdn_was_removed_and_all_others_have_died() {
+        withThirdEdge();
+        configure(UnaryOperator.identity());
+        world.run(Duration.ofSeconds(5));
+        assertThat(world.published().of(C)).isZero();
+        PROBED.forEach(cdn -> world.fail(cdn, FailureClass.STATUS));
+        world.truth.remove(ORIGIN);
+        world.run(Duration.ofSeconds(30));
+
+        world.provider.lose(WWW);
+        world.run(Synchronizer.REREAD_EVERY.plusSeconds(5));
+
+        assertThat(world.provider.look(WWW).answers()).hasSize(2);
     }
 
     @Test
