@@ -20,12 +20,12 @@ import java.util.stream.Stream;
  * @param limits say which targets are overloaded
  * @param room says how many users the others may take; it may have further limits
  */
-record Overloads(Situation situation, CapacityLimits limits, CapacityLimits room) {
+record Overloads(Situation situation, Goals goals, CapacityLimits limits, CapacityLimits room) {
     /** With this part of its load above the limit, a target has twice as many users as it can serve. */
     private static final double HUGE_EXCESS = 0.5;
 
-    Overloads(Situation situation, CapacityLimits limits) {
-        this(situation, limits, limits);
+    Overloads(Situation situation, Goals goals, CapacityLimits limits) {
+        this(situation, goals, limits, limits);
     }
 
     /** The plan after users have left the targets that are above their limits. */
@@ -63,7 +63,7 @@ record Overloads(Situation situation, CapacityLimits limits, CapacityLimits room
                 || tooFast.stream()
                         .anyMatch(to -> to.returning() && to.returns().stepsNow());
         CapacityLimits oneStep = withSteps(atOnce, waits ? Target::heldBp : steps::nextBp);
-        Plan next = new Overloads(situation, limits, oneStep).asFarAsRoomAllows(refused, start.get(), recovered);
+        Plan next = new Overloads(situation, goals, limits, oneStep).asFarAsRoomAllows(refused, start.get(), recovered);
         String pause = pauseEnds
                 .map(end -> ", and the next one waits" + PlanReasons.until(end))
                 .orElse("");
@@ -78,7 +78,7 @@ record Overloads(Situation situation, CapacityLimits limits, CapacityLimits room
     private Optional<Plan> withoutUrgentOverloads(Refused refused, Plan plan, Plan atOnce, Recovered recovered) {
         CapacityLimits urgent = limits.only(
                 limit -> losing(plan, atOnce).filter(limit::appliesTo).anyMatch(this::urgent));
-        Plan next = new Overloads(situation, urgent, limits)
+        Plan next = new Overloads(situation, goals, urgent, limits)
                 .asFarAsRoomAllows(refused.withFull(limits.exceeded(plan)), plan, recovered);
         return Optional.of(next).filter(urgent::allow);
     }
@@ -113,9 +113,9 @@ record Overloads(Situation situation, CapacityLimits limits, CapacityLimits room
         if (limits.allow(plan) && situation.changedLately()) {
             return plan;
         }
-        Optional<Plan> bySurplus = onlyAboveGoals(refused, plan, recovered);
-        if (bySurplus.isPresent()) {
-            return bySurplus.get();
+        Optional<Plan> inSomeRegions = onlyAboveGoals(refused, plan, recovered);
+        if (inSomeRegions.isPresent()) {
+            return inSomeRegions.get();
         }
         Plan relieved = smallestRelief(refused, plan, recovered);
         Refused withoutOrigins = refused;
@@ -141,7 +141,7 @@ record Overloads(Situation situation, CapacityLimits limits, CapacityLimits room
                 || full.stream().map(Target::region).distinct().count() < 2) {
             return Optional.empty();
         }
-        Plan goal = Goals.of(situation).shares().plan();
+        Plan goal = goals.shares().plan();
         List<RegionId> aboveGoal = full.stream()
                 .filter(from -> from.shareIn(plan) > from.shareIn(goal) + Goals.ROUNDING_BP)
                 .map(Target::region)

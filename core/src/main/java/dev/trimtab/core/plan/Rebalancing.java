@@ -104,7 +104,7 @@ record Rebalancing(Situation situation, CapacityLimits limits, Goals goals, BiCo
     }
 
     private Overloads overloads() {
-        return new Overloads(situation, limits);
+        return new Overloads(situation, goals, limits);
     }
 
     /** While a target is away, its state would otherwise be the only reason for a move between the others. */

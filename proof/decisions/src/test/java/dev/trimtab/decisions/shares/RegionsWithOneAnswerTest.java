@@ -331,7 +331,7 @@ class RegionsWithOneAnswerTest {
     }
 
     @Test
-    void a_drain_waits_for_a_cdn_that_was_last_seen_down_until_its_own_fails() {
+    void drained_users_avoid_a_cdn_that_was_last_seen_down_until_the_drained_one_fails() {
         String events = "edge b weight=40\n5m silent de-0,de-1\n8m drain d b * until 2h\n";
 
         assertThat(answers(events)).containsExactly("a", "b");
