@@ -14,6 +14,9 @@ record Overflow(Situation situation, RegionId region, Planner.Refused refused) {
     /** From this part of a target's load above its limit, the overload is worse than {@link #FAILURES_MAX} or a move to an origin. */
     static final double LARGE_EXCESS = 1.0 / 3;
 
+    /** A smaller part may be no more than the reserve, or a short peak. */
+    private static final double CLEAR_EXCESS = 0.1;
+
     /** Which of the edges that users have left may take users of a full target. */
     enum Recovered {
         /** All that a failover may use: otherwise other users have to stay on a failing target or a sorry page. */
@@ -93,7 +96,9 @@ record Overflow(Situation situation, RegionId region, Planner.Refused refused) {
                 || (recovered != Recovered.RESTED && returns.worksAgain())
                 || takesOverflowDespiteErrors(full, to, recovered);
         // Like errors, a large overload does not wait for the window. After a relapse, it waits for the hold-down.
-        boolean urgent = recovered != Recovered.RESTED && farAboveLimit(full) && (!to.relapsed() || to.rested());
+        boolean urgent = recovered != Recovered.RESTED
+                && (farAboveLimit(full) || hasFilledOrigin(full))
+                && (!to.relapsed() || to.rested());
         Optional<String> closed = urgent ? returns.waitForFreeze() : returns.closed();
         return closed.filter(any -> recovered != Recovered.ALLOWED || !returns.mayGainEarly())
                 .map(what -> to + " waits " + what)
@@ -143,6 +148,14 @@ record Overflow(Situation situation, RegionId region, Planner.Refused refused) {
             case ALLOWED, IF_APPROVED -> farAboveLimit(full) ? most : few;
             case ANY -> situation.allTargets().stream().anyMatch(Target::longDead) ? most : few;
         };
+    }
+
+    /** Whether an edge is clearly overloaded, and its earlier excess has filled an origin. That hides how large the overload is. */
+    private boolean hasFilledOrigin(Target full) {
+        CapacityLimits limits = situation.limits();
+        return full.edge()
+                && limits.overloadedBy(full, CLEAR_EXCESS)
+                && full.others().anyMatch(origin -> !origin.edge() && origin.standsIn() && limits.full(origin));
     }
 
     private boolean farAboveLimit(Target full) {

@@ -790,4 +790,34 @@ class OverloadsTest {
                 end 11m
                 """).get("a")).isBetween(1_000, 2_500);
     }
+
+    @ParameterizedTest
+    @CsvSource({"39m, 0", "41m, 2572"})
+    void an_overload_skips_the_window_once_the_origin_is_full(String end, int bp) {
+        assertThat(Runs.lastShares("""
+                settings default failback=window windowFrom=200 windowTo=260
+                edge a weight=70 capacity=80%
+                edge b weight=30
+                origin o capacity=30%
+                0m demand 60%
+                1m fail b 100% *
+                3m fail b 0% *
+                30m demand 100%
+                40m demand 140%
+                end\s""" + end).getOrDefault("b", 0)).isEqualTo(bp);
+    }
+
+    @Test
+    void an_overload_waits_for_the_window_while_the_origin_has_room() {
+        assertThat(Runs.lastShares("""
+                settings default failback=window windowFrom=200 windowTo=260
+                edge a weight=70 capacity=80%
+                edge b weight=30
+                origin o
+                1m fail b 100% *
+                3m fail b 0% *
+                10m demand 115%
+                end 15m
+                """)).containsOnlyKeys("a", "o");
+    }
 }
