@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** When latency moves users, and when it keeps them away. */
 @Tag("slow")
@@ -772,5 +773,17 @@ class SlowCdnsTest {
                 10m fail a 0% *
                 end 80m
                 """)).isEqualTo(Map.of("a", 5_000, "b", 5_000));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"failback=manual", "failback=window windowFrom=200 windowTo=260"})
+    void latency_does_not_pass_the_approval_or_the_window_after_a_drain(String mode) {
+        assertThat(Runs.lastShares("""
+                edge a weight=100
+                edge b standby=5%
+                1m drain d a * until 5m
+                10m slow b 300% *
+                end 30m
+                settings default\s""" + mode)).isEqualTo(Map.of("b", 10_000));
     }
 }
