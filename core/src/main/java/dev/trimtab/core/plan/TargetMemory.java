@@ -118,7 +118,7 @@ public final class TargetMemory {
         }
         if (loses(target, Why.RELIEF)) {
             TargetState.Relapses relapses =
-                    allLeaveAgain(target) ? remembered.relapses().oneMore(now) : remembered.relapses();
+                    degradesAgain(target) ? remembered.relapses().oneMore(now) : remembered.relapses();
             return remembered
                     .with(relapses)
                     .with(new TargetState.Eased(after, now, relapses.holdDown(failback, now), Optional.empty()));
@@ -201,9 +201,15 @@ public final class TargetMemory {
                                 .anyMatch(other -> other.heldBp() > 0 && Target.PREFERRED.compare(target, other) > 0));
     }
 
-    /** Whether a partial fault is a relapse. A CDN that fails only under load looks healthy as soon as it has no users. */
-    private boolean allLeaveAgain(Target target) {
-        return afterBp(target) == 0 && !target.ending() && target.justBack();
+    /**
+     * Whether a partial move is a relapse: a CDN that fails only under load looks healthy as soon as users have left. Latency counts only
+     * if all of them leave.
+     */
+    private boolean degradesAgain(Target target) {
+        return (afterBp(target) == 0 || target.failsPartly())
+                && !target.ending()
+                && target.justBack()
+                && !target.remembered().relapses().anySinceReturn();
     }
 
     private boolean loses(Target target, Why why) {
@@ -224,8 +230,9 @@ public final class TargetMemory {
     /** Users have left it, or would not be sent to it, because it fails. */
     private StateWithRelapses failed(Target target) {
         StateWithRelapses remembered = target.remembered();
-        boolean relapse =
-                target.justBack() || (remembered.afterFault() && !(remembered.state() instanceof TargetState.Eased));
+        boolean relapse = target.reduced()
+                ? target.justBack() && !remembered.relapses().anySinceReturn()
+                : target.justBack() || remembered.afterFault();
         StateWithRelapses counted =
                 relapse ? remembered.with(remembered.relapses().oneMore(now)) : remembered;
         return counted.with(new TargetState.Out(now, counted.relapses().holdDown(failback, now), Optional.empty()));

@@ -180,6 +180,11 @@ public sealed interface TargetState {
             return new Relapses(penalty, ClockSkewGuard.happened(at, now), ClockSkewGuard.happened(backAt, now));
         }
 
+        /** Whether one has been counted since users last returned. */
+        boolean anySinceReturn() {
+            return at.isAfter(backAt);
+        }
+
         /** Whether at least one whole relapse counts at this time. */
         boolean anyAt(Instant time) {
             return penaltyAt(time) >= 1;

@@ -504,4 +504,32 @@ class ReturnsTest {
                 6m slow o 1000% *
                 """ + events.replace(';', '\n')).containsKey("a")).isEqualTo(returns);
     }
+
+    @ParameterizedTest
+    @CsvSource({"2h, 6000", "2h3m, 7000"})
+    void errors_soon_after_a_return_double_the_hold_down(String end, int bp) {
+        assertThat(Runs.lastShares("""
+                edge a weight=70
+                edge b weight=30
+                1m fail a 100% *
+                3m fail a 0% *
+                65m fail a 18% *
+                75m fail a 0% *
+                end\s""" + end)).containsEntry("a", bp);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1h45m, 0", "1h46m, 100"})
+    void errors_that_become_an_outage_are_one_relapse(String end, int bp) {
+        assertThat(Runs.lastShares("""
+                settings default holdDownMax=7200
+                edge a weight=50
+                edge b weight=50
+                1m fail a 100% *
+                3m fail a 0% *
+                55m fail a 18% *
+                63m fail a 100% *
+                65m fail a 0% *
+                end\s""" + end).getOrDefault("a", 0)).isEqualTo(bp);
+    }
 }
