@@ -154,10 +154,19 @@ final class Blockers {
         if (wantedBp() < users.plannedBp()) {
             return heldMove(name.decision());
         }
-        // A decision that writes an operator's move does not show the failover. The next one does.
-        return name.decision().writes() && name.decision().move() == Move.OPERATOR
+        return nextDecisionTells(users)
                 ? pin().or(this::freeze)
                 : Optional.of(afterMoveInVain(users, noMove(users.answered())));
+    }
+
+    /** Whether the decision writes, and only the next one shows what keeps these users. */
+    private boolean nextDecisionTells(FailingShare users) {
+        return name.decision().writes() && (name.decision().move() == Move.OPERATOR || customRuleMayKeep(users));
+    }
+
+    /** Whether the planner has room for more of these users than the write moves, so that capacity is not what keeps them. */
+    private boolean customRuleMayKeep(FailingShare users) {
+        return !round.spec().safetyRules().isEmpty() && stayingBp(name.situation(round)) + ROOM_BP <= users.plannedBp();
     }
 
     private Optional<Blocker> move(Impact impact, List<CdnId> better) {

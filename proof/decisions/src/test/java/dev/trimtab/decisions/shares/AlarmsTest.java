@@ -794,4 +794,15 @@ class AlarmsTest {
                 end 5m
                 """)).contains("trimtab undrain d").doesNotContain("Would move");
     }
+
+    @Test
+    void no_alarm_blames_capacity_for_users_whom_a_custom_rule_keeps() {
+        assertThat(Runs.alarms("""
+                edge a weight=70
+                edge b weight=30 atMost=80%
+                static s
+                1m fail a 100% *
+                end 4m
+                """)).contains("blocker=own-rule").doesNotContain("blocker=capacity");
+    }
 }
