@@ -156,11 +156,19 @@ record Rebalancing(Situation situation, CapacityLimits limits, Goals goals, BiCo
         return situation
                 .steps()
                 .pauseAfterRecoveryEnds(to)
-                .filter(any -> !situation.anyStandsIn(to.region()))
+                .filter(any -> standInsCanWait(to))
                 .map(end -> "the pause after its last step lasts" + until(end))
                 .or(() -> pauseAfterFailover(to)
                         .map(end -> "it has failed in another region, so its room stays free" + until(end)))
                 .or(() -> pauseOfOneAnswer(to).map(end -> "the demand may overload it, so users stay" + until(end)));
+    }
+
+    /** Users of an origin, or of a standby with errors or latency, do not wait for a pause. */
+    private static boolean standInsCanWait(Target to) {
+        return to.situation()
+                .probed(to.region())
+                .filter(Target::standsIn)
+                .allMatch(one -> one.edge() && one.faultless());
     }
 
     /** With one answer, all users would follow the demand back and forth. So they stay for a hold-down where they are well served. */

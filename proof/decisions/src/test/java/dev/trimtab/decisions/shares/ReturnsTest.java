@@ -6,6 +6,7 @@ import static dev.trimtab.decisions.shares.Runs.lastSharesIn;
 import static dev.trimtab.decisions.shares.Runs.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -531,5 +532,27 @@ class ReturnsTest {
                 63m fail a 100% *
                 65m fail a 0% *
                 end\s""" + end).getOrDefault("a", 0)).isEqualTo(bp);
+    }
+
+    @Test
+    void users_of_a_healthy_standby_wait_for_the_pause_after_the_last_step() {
+        List<Long> writes = Runs.run("""
+                settings fast
+                region default 35%
+                region de 65%
+                edge a weight=10 capacity=70%
+                edge b
+                85s fail a 100% default
+                287s pin p de a=100% until 10m
+                358s fail a 0% default
+                533s fail b 100% *
+                579s fail b 0% *
+                end 20m
+                """).shares().stream()
+                .filter(answer -> answer.region().equals("default"))
+                .map(answer -> answer.t())
+                .toList();
+
+        assertThat(writes.getLast() - writes.get(writes.size() - 2)).isGreaterThanOrEqualTo(30);
     }
 }
