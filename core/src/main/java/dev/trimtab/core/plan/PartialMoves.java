@@ -108,7 +108,7 @@ record PartialMoves(Situation situation, RegionId region, Planner.Refused refuse
         if (returns && situation.frozen(Intervention.Freeze.Scope.RETURNS)) {
             return Optional.of("a freeze holds the return to " + to);
         }
-        if (returns && (to.returns().asksFirst() || !to.returns().open())) {
+        if (returns && to.returns().heldByFailbackOrFreeze()) {
             return Optional.of("failback.mode holds the return to " + to);
         }
         if (from.standby() && to.standby() && situation.limits().regionsShare(to)) {

@@ -319,9 +319,9 @@ final class ReturnConditions {
         return failback.mode() == FailbackSpec.Mode.MANUAL && target.state() instanceof TargetState.Away;
     }
 
-    /** Whether it had failed, and its users wait for an approval, the window or the end of a freeze. */
-    boolean heldAfterFault() {
-        return target.remembered().afterFault() && (asksFirst() || !open());
+    /** Whether its users wait for an approval, the window or the end of a freeze. */
+    boolean heldByFailbackOrFreeze() {
+        return asksFirst() || !open();
     }
 
     /** Whether users are away in this state, and the CDN has been healthy for long enough since. */

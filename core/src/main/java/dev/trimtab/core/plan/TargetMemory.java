@@ -206,10 +206,12 @@ public final class TargetMemory {
      * if all of them leave.
      */
     private boolean degradesAgain(Target target) {
-        return (afterBp(target) == 0 || target.failsPartly())
-                && !target.ending()
-                && target.justBack()
-                && !target.remembered().relapses().anySinceReturn();
+        return (afterBp(target) == 0 || target.failsPartly()) && !target.ending() && firstRelapseSinceReturn(target);
+    }
+
+    /** A fault that moves users in several steps counts once. */
+    private static boolean firstRelapseSinceReturn(Target target) {
+        return target.justBack() && !target.remembered().relapses().anySinceReturn();
     }
 
     private boolean loses(Target target, Why why) {
@@ -230,9 +232,8 @@ public final class TargetMemory {
     /** Users have left it, or would not be sent to it, because it fails. */
     private StateWithRelapses failed(Target target) {
         StateWithRelapses remembered = target.remembered();
-        boolean relapse = target.reduced()
-                ? target.justBack() && !remembered.relapses().anySinceReturn()
-                : target.justBack() || remembered.afterFault();
+        boolean relapse =
+                target.reduced() ? firstRelapseSinceReturn(target) : target.justBack() || remembered.afterFault();
         StateWithRelapses counted =
                 relapse ? remembered.with(remembered.relapses().oneMore(now)) : remembered;
         return counted.with(new TargetState.Out(now, counted.relapses().holdDown(failback, now), Optional.empty()));
@@ -284,7 +285,7 @@ public final class TargetMemory {
 
     /** Whether a recovered target must stay away, because a rebalancing would give it users without approval or while returns are closed. */
     private boolean wouldBypassFailback(Target target) {
-        return target.returns().heldAfterFault() && gainsOnceInUse(target);
+        return target.remembered().afterFault() && target.returns().heldByFailbackOrFreeze() && gainsOnceInUse(target);
     }
 
     /** A standby gets its warm share, and the users of an origin or of another standby. Other targets get users of one whose own return waits. */

@@ -154,13 +154,13 @@ final class Blockers {
         if (wantedBp() < users.plannedBp()) {
             return heldMove(name.decision());
         }
-        return nextDecisionTells(users)
+        return onlyNextDecisionShowsBlocker(users)
                 ? pin().or(this::freeze)
                 : Optional.of(afterMoveInVain(users, noMove(users.answered())));
     }
 
     /** Whether the decision writes, and only the next one shows what keeps these users. */
-    private boolean nextDecisionTells(FailingShare users) {
+    private boolean onlyNextDecisionShowsBlocker(FailingShare users) {
         return name.decision().writes() && (name.decision().move() == Move.OPERATOR || customRuleMayKeep(users));
     }
 
