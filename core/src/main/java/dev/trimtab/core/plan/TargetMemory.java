@@ -117,11 +117,9 @@ public final class TargetMemory {
                     : failed(target);
         }
         if (loses(target, Why.RELIEF)) {
-            TargetState.Relapses relapses =
-                    degradesAgain(target) ? remembered.relapses().oneMore(now) : remembered.relapses();
-            return remembered
-                    .with(relapses)
-                    .with(new TargetState.Eased(after, now, relapses.holdDown(failback, now), Optional.empty()));
+            StateWithRelapses counted = reducedForFault(target) ? withNewFault(target) : remembered;
+            return counted.with(
+                    new TargetState.Eased(after, now, counted.relapses().holdDown(failback, now), Optional.empty()));
         }
         return switch (remembered.state()) {
             case TargetState.In in -> keptSmall(target) ? remembered.with(reducedWithoutMove(target)) : remembered;
@@ -202,16 +200,22 @@ public final class TargetMemory {
     }
 
     /**
-     * Whether a partial move is a relapse: a CDN that fails only under load looks healthy as soon as users have left. Latency counts only
+     * Whether a partial move counts as a fault: a CDN that fails only under load looks healthy as soon as users have left. Latency counts only
      * if all of them leave.
      */
-    private boolean degradesAgain(Target target) {
-        return (afterBp(target) == 0 || target.failsPartly()) && !target.ending() && firstRelapseSinceReturn(target);
+    private boolean reducedForFault(Target target) {
+        return (afterBp(target) == 0 || target.failsPartly()) && !target.ending();
     }
 
-    /** A fault that moves users in several steps counts once. */
-    private static boolean firstRelapseSinceReturn(Target target) {
-        return target.justBack() && !target.remembered().relapses().anySinceReturn();
+    /**
+     * Counts a relapse if a fault begins soon after a return, or an outage before the return is complete. A fault that moves users in
+     * several steps counts once.
+     */
+    private StateWithRelapses withNewFault(Target target) {
+        StateWithRelapses remembered = target.remembered();
+        boolean relapse = (target.justBack() && !remembered.relapses().anySinceReturn())
+                || (target.unhealthy() && target.outOrReturningAfterFault());
+        return relapse ? remembered.with(remembered.relapses().oneMore(now)) : remembered;
     }
 
     private boolean loses(Target target, Why why) {
@@ -231,11 +235,7 @@ public final class TargetMemory {
 
     /** Users have left it, or would not be sent to it, because it fails. */
     private StateWithRelapses failed(Target target) {
-        StateWithRelapses remembered = target.remembered();
-        boolean relapse =
-                target.reduced() ? firstRelapseSinceReturn(target) : target.justBack() || remembered.afterFault();
-        StateWithRelapses counted =
-                relapse ? remembered.with(remembered.relapses().oneMore(now)) : remembered;
+        StateWithRelapses counted = withNewFault(target);
         return counted.with(new TargetState.Out(now, counted.relapses().holdDown(failback, now), Optional.empty()));
     }
 
@@ -325,11 +325,9 @@ public final class TargetMemory {
 
     /** A new outage soon after a return is a relapse during a drain, too. */
     private StateWithRelapses drained(Target target, Intervention.Drain drain) {
-        StateWithRelapses remembered = target.remembered();
         boolean newOutage = target.unhealthy() && target.state().out().isEmpty() && !target.reduced();
-        return remembered
-                .with(newOutage && target.justBack() ? remembered.relapses().oneMore(now) : remembered.relapses())
-                .with(new TargetState.Drained(drain.id(), outDuringDrain(target)));
+        StateWithRelapses counted = newOutage ? withNewFault(target) : target.remembered();
+        return counted.with(new TargetState.Drained(drain.id(), outDuringDrain(target)));
     }
 
     /** The fault that a drained CDN had before, or has had since, with the present progress of its hold-down. One that ends is reduced without a fault. */
