@@ -112,7 +112,7 @@ public sealed interface OriginGate {
                 return new Step(new Opening(now, now, token, Optional.empty()), Optional.of(Request.OPEN));
             }
             // An operator who pins users there in spite of a refusal has opened it by hand.
-            return Step.still(observation.carries() ? new Open(now, token, Optional.empty()) : this);
+            return Step.still(observation.carries() ? new Open(now, now, token, Optional.empty()) : this);
         }
 
         @Override
@@ -176,7 +176,7 @@ public sealed interface OriginGate {
         private Step proved(Observation observation, Instant answered, String fresh, Instant now) {
             // Users who are there already do not wait for a proof.
             if (observation.carries() || observation.provenSince().test(answered)) {
-                return Step.still(new Open(now, token, Optional.empty()));
+                return Step.still(new Open(answered, now, token, Optional.empty()));
             }
             if (ClockSkewGuard.over(answered.plus(observation.proofMax()), observation.proofMax(), now)
                     && observation.withoutUsers()) {
@@ -200,17 +200,18 @@ public sealed interface OriginGate {
     /**
      * The origin can be reached from outside.
      *
+     * @param openedAt when the gate reported that it is open
      * @param idleSince since when no name needs the origin, and no users are there
      */
-    record Open(Instant provenAt, String token, Optional<Instant> idleSince) implements OriginGate {
+    record Open(Instant openedAt, Instant provenAt, String token, Optional<Instant> idleSince) implements OriginGate {
         @Override
         public Step next(Observation observation, String fresh, Instant now) {
             if (observation.wanted() || !observation.withoutUsers()) {
-                return Step.still(idleSince.isEmpty() ? this : new Open(provenAt, token, Optional.empty()));
+                return Step.still(idleSince.isEmpty() ? this : new Open(openedAt, provenAt, token, Optional.empty()));
             }
             Instant idle = ClockSkewGuard.happened(idleSince.orElse(now), now);
             return now.isBefore(idle.plus(IDLE_MAX)) || observation.cached()
-                    ? Step.still(new Open(provenAt, token, Optional.of(idle)))
+                    ? Step.still(new Open(openedAt, provenAt, token, Optional.of(idle)))
                     : Step.close(observation, fresh, Optional.empty(), now);
         }
 

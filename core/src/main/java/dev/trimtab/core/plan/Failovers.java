@@ -93,14 +93,10 @@ record Failovers(Situation situation, RegionId region, Planner.Refused refused) 
     private static Optional<Instant> errorsCachedUntil(Verdict edge, Target origin) {
         Instant recovered = origin.verdict().sameUseSince();
         boolean together = origin.state() instanceof TargetState.Out out
-                && edge.state().fails()
-                && edge.since().isBefore(recovered)
-                && edge.downSince().isAfter(out.since().minus(ERRORS_CACHED));
-        // Behind a gate, an origin seems to recover when the gate opens.
-        return together
-                        && origin.weight() == 0
-                        && !origin.standsIn()
-                        && !origin.spec().gated()
+                ? edge.downSince().isAfter(out.since().minus(ERRORS_CACHED))
+                : GatedOrigin.of(origin).filter(GatedOrigin::probablyHadOutage).isPresent();
+        boolean stillFails = edge.state().fails() && edge.since().isBefore(recovered);
+        return together && stillFails && origin.weight() == 0 && !origin.standsIn()
                 ? Optional.of(recovered.plus(ERRORS_CACHED))
                 : Optional.empty();
     }

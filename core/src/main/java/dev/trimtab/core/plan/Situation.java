@@ -215,14 +215,24 @@ public record Situation(
         return shares.equals(plan.shares()) ? this : after(new Plan(plan.name(), shares, plan.reasons()));
     }
 
-    /** A copy in which every gate is open and every origin behind a gate is healthy. */
-    public Situation withOpenGates() {
-        return copy(
-                assumedHealthy(target -> gates.containsKey(target.cdn())),
-                interventions,
-                current,
-                targetStates,
-                new TreeMap<>());
+    /** A copy in which the gates are open and the origins behind them are healthy, except these. */
+    public Situation withOpenGates(Set<CdnId> except) {
+        TreeMap<CdnId, OriginGate> unchanged = new TreeMap<>(gates);
+        unchanged.keySet().retainAll(except);
+        Predicate<Target> opens = target -> gates.containsKey(target.cdn()) && !except.contains(target.cdn());
+        return copy(assumedHealthy(opens), interventions, current, targetStates, unchanged);
+    }
+
+    /** The origins of a plan that were {@link GatedOrigin#triedInVain}; none if there is no other gate to try. */
+    public Set<CdnId> originsTriedInVain(Plan plan) {
+        if (gates.size() < 2) {
+            return Set.of();
+        }
+        return allTargets().stream()
+                .filter(to -> to.shareIn(plan) > 0
+                        && GatedOrigin.of(to).filter(GatedOrigin::triedInVain).isPresent())
+                .map(Target::cdn)
+                .collect(Collectors.toSet());
     }
 
     /** A copy without a last change, so that no pause follows it. */
@@ -262,11 +272,12 @@ public record Situation(
         }
         // An overload comes and goes with each reading of the demand.
         boolean justAsked = !reached(opening.since().plus(MORE_AFTER));
-        Predicate<Target> mayNeedIt = from -> from.unhealthy()
+        Predicate<Target> mayNeedIt = from -> (from.sorryPage() && !pinned(from.region()))
+                || from.unhealthy()
                 || from.failsPartly()
                 || TargetComparison.hasErrors(from.verdict())
                 || (justAsked && !limits().of(from).isEmpty());
-        return probed(origin.region())
+        return targets(origin.region())
                 .filter(from -> from.heldBp() > 0)
                 .anyMatch(from -> from.drained() || (automated && mayNeedIt.test(from)));
     }

@@ -434,14 +434,9 @@ record Target(Situation situation, RegionId region, CdnId cdn) {
         return state() instanceof TargetState.In;
     }
 
-    /** Whether it has neither weight nor users, and its probes say nothing about it: its gate is not open, or they have failed since before it opened. */
+    /** See {@link GatedOrigin#hidden}. */
     boolean hiddenByGate() {
-        OriginGate gate = situation.gates().get(cdn);
-        return gate != null
-                && weight() == 0
-                && heldBp() == 0
-                && (!(gate instanceof OriginGate.Open open)
-                        || (unhealthy() && !verdict().since().isAfter(open.provenAt())));
+        return GatedOrigin.of(this).filter(GatedOrigin::hidden).isPresent();
     }
 
     boolean returning() {

@@ -7,19 +7,31 @@ import dev.trimtab.core.plan.Move;
 import dev.trimtab.core.plan.Situation;
 import dev.trimtab.core.safety.Decision.Disposition;
 import dev.trimtab.core.spec.SafetyRuleSpec;
+import java.util.HashSet;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
+import java.util.TreeSet;
 
 /**
  * Which gates of origins a name needs. An origin fails its probes until its gate opens, so the name is decided a second time, as if
  * all gates were open. That decision is never written.
+ *
+ * @param fallback the decision without the origins that were tried in vain; these are still asked, too
  */
-public record GateDecision(Situation situation, Decision ifOpen) {
+public record GateDecision(Situation situation, Decision ifOpen, Optional<GateDecision> fallback) {
     /** @param situation with a published plan */
     public static GateDecision of(Decider.Input asked, Situation situation) {
+        return of(asked, situation, Set.of());
+    }
+
+    private static GateDecision of(Decider.Input asked, Situation situation, Set<CdnId> except) {
+        Decision ifOpen = Decider.decide(asked.withoutWaits(situation.withOpenGates(except)))
+                .decision();
+        Set<CdnId> tried = new HashSet<>(except);
+        ifOpen.wanted().map(situation::originsTriedInVain).ifPresent(tried::addAll);
         return new GateDecision(
-                situation,
-                Decider.decide(asked.withoutWaits(situation.withOpenGates())).decision());
+                situation, ifOpen, tried.equals(except) ? Optional.empty() : Optional.of(of(asked, situation, tried)));
     }
 
     /** Origins behind gates that have users, or would get some with the next write. */
@@ -29,7 +41,10 @@ public record GateDecision(Situation situation, Decision ifOpen) {
         boolean follows = ifOpen.writes()
                 || ifOpen.disposition() == Disposition.AWAIT_APPROVAL
                 || (automated && heldForSomeTime());
-        return situation.originsToOpen((follows ? ifOpen.wanted() : situation.current()).orElseThrow(), automated);
+        TreeSet<CdnId> needed = new TreeSet<>(
+                situation.originsToOpen((follows ? ifOpen.wanted() : situation.current()).orElseThrow(), automated));
+        fallback.map(GateDecision::needed).ifPresent(needed::addAll);
+        return needed;
     }
 
     /** Whether a custom rule holds the plan until its condition has lasted. That condition may need the open gate. */

@@ -234,4 +234,140 @@ class GatedOriginsTest {
                 end 12m
                 """)).containsOnlyKeys("o");
     }
+
+    @Test
+    void an_origin_that_recovers_behind_its_open_gate_waits_for_the_cdns() {
+        assertThat(Runs.allShares("""
+                edge a weight=50
+                edge b weight=50
+                origin o gate
+                1m fail a 100% *
+                1m fail b 100% *
+                1m fail o 100% *
+                3m fail o 0% *
+                3m40s fail a 0% *
+                3m40s fail b 0% *
+                end 6m
+                """)).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1m, 1m40s", "3m, 4m30s"})
+    void users_go_to_a_gated_origin_if_their_cdn_does_not_recover(String originWorks, String end) {
+        assertThat(lastShares("""
+                edge a weight=100
+                origin o gate
+                30s fail o 100%% *
+                1m fail a 100%% *
+                %s fail o 0%% *
+                end %s
+                """.formatted(originWorks, end))).containsOnlyKeys("o");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1m, 4m", "5m, 6m"})
+    void the_gate_of_a_second_origin_opens_if_the_first_origin_fails(String fails, String end) {
+        assertThat(lastShares("""
+                edge a weight=100
+                origin o gate
+                origin p gate
+                2m fail a 100%% *
+                %s fail o 100%% *
+                end %s
+                """.formatted(fails, end))).containsOnlyKeys("p");
+    }
+
+    @Test
+    void the_first_origin_is_tried_again_if_the_second_is_too_small() {
+        assertThat(lastShares("""
+                edge a weight=100
+                origin o gate
+                origin p gate capacity=40%
+                1m fail o 100% *
+                2m fail a 100% *
+                11m fail o 0% *
+                end 14m
+                """)).containsOnlyKeys("o", "p");
+    }
+
+    @Test
+    void users_of_a_sorry_page_reach_the_second_origin_once_its_gate_accepts() {
+        assertThat(lastShares("""
+                edge a weight=100
+                origin o gate
+                origin p gate
+                static s
+                1m gates refuse
+                1m fail o 100% *
+                2m fail a 100% *
+                5m gates accept
+                end 8m
+                """)).containsOnlyKeys("p");
+    }
+
+    @Test
+    void each_gate_gets_its_five_minutes_when_both_origins_fail() {
+        assertThat(run("""
+                edge a weight=100
+                origin o gate
+                origin p gate
+                static s
+                1m fail o 100% *
+                1m fail p 100% *
+                2m fail a 100% *
+                end 6m30s
+                """).gates()).hasSize(2);
+    }
+
+    @Test
+    void a_gated_origin_does_not_wait_for_a_cdn_that_failed_long_before_it() {
+        assertThat(lastShares("""
+                edge a weight=100
+                origin o gate
+                static s
+                1m fail a 100% *
+                10m fail o 100% *
+                14m fail o 0% *
+                end 14m40s
+                """)).containsOnlyKeys("o");
+    }
+
+    @Test
+    void the_second_gate_opens_for_a_region_that_does_not_reach_the_first_origin() {
+        assertThat(Runs.lastSharesIn("de", """
+                region de 50%
+                edge a weight=100
+                origin o gate
+                origin p gate
+                1m fail o 100% de
+                2m fail a 100% de
+                end 4m
+                """)).containsOnlyKeys("p");
+    }
+
+    @Test
+    void users_do_not_wait_for_cached_errors_if_another_origin_would_take_them_meanwhile() {
+        assertThat(lastShares("""
+                edge a weight=100
+                origin o gate
+                origin p gate
+                1m fail o 100% *
+                2m fail a 100% *
+                2m45s fail o 0% *
+                end 4m
+                """)).containsOnlyKeys("o");
+    }
+
+    @Test
+    void a_gate_closes_when_users_are_pinned_to_the_sorry_page() {
+        assertThat(run("""
+                edge a weight=100
+                origin o gate
+                static s
+                1m fail a 100% *
+                1m fail o 100% *
+                3m30s pin x * s=100% until 30m
+                end 4m
+                """).gates()).hasSize(2);
+    }
 }
