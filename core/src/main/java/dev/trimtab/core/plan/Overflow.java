@@ -15,7 +15,7 @@ record Overflow(Situation situation, RegionId region, Planner.Refused refused) {
     static final double LARGE_EXCESS = 1.0 / 3;
 
     /** A smaller part may be no more than the reserve, or a short peak. */
-    private static final double CLEAR_EXCESS = 0.1;
+    static final double CLEAR_EXCESS = 0.1;
 
     /** Which of the edges that users have left may take users of a full target. */
     enum Recovered {

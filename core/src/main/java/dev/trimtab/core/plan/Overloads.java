@@ -24,6 +24,9 @@ record Overloads(Situation situation, Goals goals, CapacityLimits limits, Capaci
     /** With this part of its load above the limit, a target has twice as many users as it can serve. */
     private static final double HUGE_EXCESS = 0.5;
 
+    /** A small overload is not worth moving users to more errors than these. */
+    private static final double REPORTED_ERRORS_MAX = 0.5;
+
     Overloads(Situation situation, Goals goals, CapacityLimits limits) {
         this(situation, goals, limits, limits);
     }
@@ -268,7 +271,7 @@ record Overloads(Situation situation, Goals goals, CapacityLimits limits, Capaci
             for (RegionId region : limit.regions()) {
                 Target from = situation.target(region, limit.cdn());
                 Predicate<Target> worse = other -> (limit.allows(plan) && onlyForOverload(other))
-                        || !worthMovingAll(from, limits.excess(limit, plan)).allows(other);
+                        || !worthMoving(from, limits.excess(limit, plan)).allows(other);
                 // A CDN that returns after a fault keeps to its steps while the others of its group have room.
                 Ranking to =
                         Overflow.insteadOf(from, full, recovered).lastInGroup((one, group) -> one.returnsAfterFault());
@@ -293,10 +296,15 @@ record Overloads(Situation situation, Goals goals, CapacityLimits limits, Capaci
     }
 
     /**
-     * Where a provider holds one answer, all users move. The destination's errors may then affect more of them than the overload, and
-     * so may an origin that is in doubt.
+     * Holds a destination that would be worse than the overload. With weights only the excess moves, which helps unless it is small. Where a
+     * provider holds one answer, all users move. The destination's errors may then affect more of them, and so may an origin that is in doubt.
      */
-    private Guard worthMovingAll(Target from, double excess) {
+    private Guard worthMoving(Target from, double excess) {
+        if (!situation.oneAnswer()) {
+            return to -> SignalGate.errors(to)
+                    .filter(any -> excess < Overflow.CLEAR_EXCESS && SignalGate.errorRatio(to) > REPORTED_ERRORS_MAX)
+                    .map(errors -> errors + ", and less than a tenth of the load is above the limit");
+        }
         Guard fewerErrors = to -> SignalGate.errors(to)
                 .filter(any -> SignalGate.errorRatio(to) > excess + SignalGate.errorRatio(from))
                 .map(errors -> errors + ", and all users would go there");
@@ -307,8 +315,7 @@ record Overloads(Situation situation, Goals goals, CapacityLimits limits, Capaci
         Guard inDoubt = to -> Guard.when(
                 !to.rested() || !to.faultless(),
                 () -> "all users would go to the origin " + to + ", which is slow, has errors or is in its hold-down");
-        Guard origin = smallOverload.and(inDoubt).unless(to -> to.edge() || !from.edge());
-        return fewerErrors.and(origin).unless(any -> !situation.oneAnswer());
+        return fewerErrors.and(smallOverload.and(inDoubt).unless(to -> to.edge() || !from.edge()));
     }
 
     /** Whether its own users exceed a limit, and neither a failover, a drain nor a pin decides about them. */
@@ -389,7 +396,7 @@ record Overloads(Situation situation, Goals goals, CapacityLimits limits, Capaci
                 .filter(other -> other.appliesTo(to))
                 .findFirst()
                 .map(other -> to + " is full, too (" + other + ")");
-        Guard guard = worthMovingAll(from, limits.excess(limit, situation.published()))
+        Guard guard = worthMoving(from, limits.excess(limit, situation.published()))
                 .and(Overflow.guard(from, refused, recovered))
                 .and(fullToo);
         // The reasons of the region name failing targets, drains, vetoes and gates already.

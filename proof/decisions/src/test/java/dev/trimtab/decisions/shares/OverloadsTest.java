@@ -820,4 +820,19 @@ class OverloadsTest {
                 end 15m
                 """)).containsOnlyKeys("a", "o");
     }
+
+    @ParameterizedTest
+    @CsvSource({"80%, 122%, false", "30%, 122%, true", "80%, 190%, true"})
+    void a_cdn_that_reports_mostly_errors_relieves_no_small_overload(String errors, String demand, boolean relieves) {
+        int share = Runs.lastShares("""
+                edge a weight=50 capacity=60%%
+                edge b weight=50 capacity=60%%
+                edge c standby=1%%
+                1m signal c %s
+                3m demand %s
+                end 6m
+                """.formatted(errors, demand)).get("c");
+
+        assertThat(share > 100).isEqualTo(relieves);
+    }
 }
