@@ -310,12 +310,16 @@ record PartialMoves(Situation situation, RegionId region, Planner.Refused refuse
      * failed CDN is far above that, so what its destinations carry already counts, too.
      */
     private int movedBp(Target from) {
-        boolean failsAboveItsShare =
-                from.heldBp() > from.configuredBp() && !from.verdict().slowOnly();
+        // For latency, only destinations count that had no users before.
+        Predicate<Target> better = to -> from.verdict().slowOnly()
+                ? !from.standby()
+                        && (to.standsIn() || to.state() instanceof TargetState.Out)
+                        && TargetComparison.farSlower(from.verdict(), to.verdict())
+                : TargetComparison.likelyGain(from.verdict(), to.verdict());
         Predicate<Target> carries = to -> (to.returning() && !(from.standby() && from.slowEdge()))
                 || (from.standby() && to.standsIn())
                 || (to.state() instanceof TargetState.Out && to.returns().asksFirst())
-                || (failsAboveItsShare && TargetComparison.likelyGain(from.verdict(), to.verdict()));
+                || (from.heldBp() > from.configuredBp() && better.test(to));
         int carried = targets()
                 .filter(to -> from.reduced() && carries.test(to) && alternative(from, to))
                 .mapToInt(this::carriedBp)

@@ -389,21 +389,24 @@ final class ReturnConditions {
                 || (situation.originStandsIn(target.region()) && OriginErrors.mayExplain(target));
     }
 
-    /** Whether every other target that serves users fails more requests than this one, or is an origin that has become far slower under them. */
+    /** Whether every other target that serves users fails more requests than this one, or an origin with users for a whole step has become far slower. */
     private boolean othersAreWorse() {
         List<Target> serving = situation
                 .targets(target.region())
                 .filter(other -> other.heldBp() > 0 && !other.cdn().equals(target.cdn()))
                 .toList();
+        boolean allFailMore = !serving.isEmpty()
+                && serving.stream()
+                        .allMatch(other -> other.is(Verdict.State.DEGRADED)
+                                && TargetComparison.likelyGain(other.verdict(), target.verdict()));
+        Predicate<Target> slowOrigin = other -> !other.edge()
+                && other.standsIn()
+                && other.heldBp() >= failback.stepMaxBp()
+                && other.is(Verdict.State.DEGRADED)
+                && TargetComparison.farSlower(other.verdict(), target.verdict());
         // A slow answer is better than the next outage of a flapping CDN, or than one that all users meet.
         boolean littleRisk = !target.relapsed() && !situation.oneAnswer();
-        Predicate<Target> worse = other -> TargetComparison.likelyGain(other.verdict(), target.verdict())
-                || (littleRisk
-                        && !other.edge()
-                        && other.standsIn()
-                        && TargetComparison.gains(other.verdict(), target.verdict()));
-        return !serving.isEmpty()
-                && serving.stream().allMatch(other -> other.is(Verdict.State.DEGRADED) && worse.test(other));
+        return allFailMore || (littleRisk && serving.stream().anyMatch(slowOrigin));
     }
 
     /**

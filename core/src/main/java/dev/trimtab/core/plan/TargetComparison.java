@@ -384,10 +384,10 @@ public final class TargetComparison {
     static boolean gains(Verdict from, Verdict to) {
         Evidence left = from.evidence();
         Evidence taken = to.evidence();
-        boolean slow = left.latencyFactor() > LATENCY_LIMIT;
-        if (slow && muchFaster(left, taken) && !failsMore(taken, left)) {
+        if (farSlower(from, to)) {
             return true;
         }
+        boolean slow = left.latencyFactor() > LATENCY_LIMIT;
         if (!(slow || halfAsOften(left.fresh(), newestAtDestination(to)))
                 || justEnded(left)
                 || mayShareFault(from, to)) {
@@ -401,6 +401,14 @@ public final class TargetComparison {
         }
         return lowerBound(left.fresh(), newestAtDestination(to), GAIN_999) >= GAIN_MIN
                 && left.trimmed().exceeds(left.cleanLimit(), 0.001);
+    }
+
+    /** Whether a target is slow, and another one is much faster and as reliable. */
+    static boolean farSlower(Verdict target, Verdict other) {
+        Evidence own = target.evidence();
+        return own.latencyFactor() > LATENCY_LIMIT
+                && muchFaster(own, other.evidence())
+                && !failsMore(other.evidence(), own);
     }
 
     /** {@link Evidence#fresh} leaves out outages. One that goes on in some networks counts, because their users would get it. */

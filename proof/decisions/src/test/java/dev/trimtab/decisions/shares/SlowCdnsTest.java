@@ -786,4 +786,29 @@ class SlowCdnsTest {
                 end 30m
                 settings default\s""" + mode)).isEqualTo(Map.of("b", 10_000));
     }
+
+    @Test
+    void steps_away_from_a_slow_cdn_grow_while_it_has_the_users_of_a_failed_one() {
+        assertThat(allShares("""
+                edge a weight=80
+                edge b weight=20
+                edge c
+                1m fail a 100% *
+                10m slow b 1500% *
+                end 22m
+                """)).extracting(shares -> shares.get("b")).endsWith(10_000, 9_000, 7_000, 1_000);
+    }
+
+    @Test
+    void a_far_slower_origin_shortens_the_hold_down_beside_a_full_cdn() {
+        assertThat(lastShares("""
+                edge a weight=70
+                edge b weight=30 capacity=50%
+                origin o
+                1m fail a 100% *
+                3m fail a 0% *
+                10m slow o 1500% *
+                end 17m
+                """)).isEqualTo(Map.of("a", 1_100, "b", 5_000, "o", 3_900));
+    }
 }
