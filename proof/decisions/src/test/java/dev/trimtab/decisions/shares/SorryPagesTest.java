@@ -370,4 +370,19 @@ class SorryPagesTest {
                 end 12m
                 """)).isEqualTo(Map.of("a", 5_000, "b", 5_000));
     }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "gate"})
+    void users_go_to_an_edge_that_has_just_followed_its_origin_although_it_is_not_healthy_yet(String gate) {
+        assertThat(Runs.lastShares("""
+                settings default scheduled=true
+                edge a weight=100
+                static s
+                5m fail o 100% *
+                5m fail a 100% *
+                9m fail o 0% *
+                9m40s fail a 0% *
+                end 12m
+                origin o\s""" + gate)).containsOnlyKeys("a");
+    }
 }
