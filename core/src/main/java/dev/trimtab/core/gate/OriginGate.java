@@ -129,9 +129,13 @@ public sealed interface OriginGate {
 
     /** Why the gate did not open. */
     record Refusal(String reason, Instant at) {
-        /** Whether the gate may be asked to open again. */
+        /** When the gate may be asked to open again. */
+        public Instant retryAt() {
+            return at.plus(RETRY_AFTER);
+        }
+
         private static boolean over(Optional<Refusal> refusal, Instant now) {
-            return refusal.map(last -> ClockSkewGuard.over(last.at().plus(RETRY_AFTER), RETRY_AFTER, now))
+            return refusal.map(last -> ClockSkewGuard.over(last.retryAt(), RETRY_AFTER, now))
                     .orElse(true);
         }
     }

@@ -33,29 +33,29 @@ record GatedOrigin(Target origin, OriginGate gate) {
      */
     boolean probablyHadOutage() {
         return gate instanceof OriginGate.Open open
-                && origin.verdict().sameUseSince().isAfter(provenBy(open.openedAt()))
+                && origin.verdict().sameUseSince().isAfter(healthyExpectedAt(open.openedAt()))
                 && origin.others().allMatch(other -> other.edge() && !other.usable());
     }
 
-    /** Whether asking for this gate does not help for now: it has refused or is late, or the origin is down behind it. */
-    boolean triedInVain() {
+    /** Whether its gate has refused or is late, or it is down behind the open gate. Another origin should then be tried. */
+    boolean unavailable() {
         return switch (gate) {
             case OriginGate.Closed closed -> awaitsRetry(closed.refusal());
             case OriginGate.Closing closing -> awaitsRetry(closing.refusal());
             case OriginGate.Opening opening ->
-                origin.situation().reached(provenBy(opening.opened().orElse(opening.since())));
+                origin.situation().reached(healthyExpectedAt(opening.opened().orElse(opening.since())));
             case OriginGate.Open open ->
-                origin.unhealthy() && origin.situation().reached(provenBy(open.openedAt()));
+                origin.unhealthy() && origin.situation().reached(healthyExpectedAt(open.openedAt()));
         };
     }
 
     private boolean awaitsRetry(Optional<OriginGate.Refusal> refusal) {
-        return refusal.filter(last -> !origin.situation().reached(last.at().plus(OriginGate.RETRY_AFTER)))
+        return refusal.flatMap(last -> origin.situation().pending(last.retryAt()))
                 .isPresent();
     }
 
     /** By then, probes show that a working origin is healthy. */
-    private Instant provenBy(Instant opened) {
+    private Instant healthyExpectedAt(Instant opened) {
         DetectSpec detect = origin.situation().name().detect();
         return opened.plus(Collections.max(List.of(PROOF_MIN, detect.interval().multipliedBy(detect.rise()))));
     }

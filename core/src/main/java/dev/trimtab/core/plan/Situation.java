@@ -223,14 +223,14 @@ public record Situation(
         return copy(assumedHealthy(opens), interventions, current, targetStates, unchanged);
     }
 
-    /** The origins of a plan that were {@link GatedOrigin#triedInVain}; none if there is no other gate to try. */
-    public Set<CdnId> originsTriedInVain(Plan plan) {
-        if (gates.size() < 2) {
+    /** The origins of a plan that are {@link GatedOrigin#unavailable}; none if the name has no other gate to try. */
+    public Set<CdnId> unavailableOrigins(Plan plan) {
+        if (name.targets().stream().filter(to -> gates.containsKey(to.cdn())).count() < 2) {
             return Set.of();
         }
         return allTargets().stream()
                 .filter(to -> to.shareIn(plan) > 0
-                        && GatedOrigin.of(to).filter(GatedOrigin::triedInVain).isPresent())
+                        && GatedOrigin.of(to).filter(GatedOrigin::unavailable).isPresent())
                 .map(Target::cdn)
                 .collect(Collectors.toSet());
     }

@@ -17,7 +17,7 @@ import java.util.TreeSet;
  * Which gates of origins a name needs. An origin fails its probes until its gate opens, so the name is decided a second time, as if
  * all gates were open. That decision is never written.
  *
- * @param fallback the decision without the origins that were tried in vain; these are still asked, too
+ * @param fallback the decision without the origins that are unavailable; their gates are still asked, too
  */
 public record GateDecision(Situation situation, Decision ifOpen, Optional<GateDecision> fallback) {
     /** @param situation with a published plan */
@@ -29,7 +29,7 @@ public record GateDecision(Situation situation, Decision ifOpen, Optional<GateDe
         Decision ifOpen = Decider.decide(asked.withoutWaits(situation.withOpenGates(except)))
                 .decision();
         Set<CdnId> tried = new HashSet<>(except);
-        ifOpen.wanted().map(situation::originsTriedInVain).ifPresent(tried::addAll);
+        ifOpen.wanted().map(situation::unavailableOrigins).ifPresent(tried::addAll);
         return new GateDecision(
                 situation, ifOpen, tried.equals(except) ? Optional.empty() : Optional.of(of(asked, situation, tried)));
     }
