@@ -836,4 +836,19 @@ class DrainsTest {
                 29m fail a 0% *
                 end\s""" + end).getOrDefault("a", 0)).isEqualTo(bp);
     }
+
+    @ParameterizedTest
+    @CsvSource({"121m, 0", "124m, 100"})
+    void an_outage_that_begins_with_a_drain_is_a_relapse_during_a_slow_return(String end, int bp) {
+        assertThat(lastShares("""
+                settings default stepEvery=900
+                edge a weight=70
+                edge b weight=30
+                1m fail a 100% *
+                5m fail a 0% *
+                80m drain d a * until 83m
+                80m fail a 100% *
+                82m fail a 0% *
+                end\s""" + end).getOrDefault("a", 0)).isEqualTo(bp);
+    }
 }
