@@ -40,6 +40,8 @@ public final class RecentMoves {
     /** With returns and operators' moves, which must not delay a failover. */
     private final Map<CdnId, SequencedMap<SteeredName, Instant>> changed = new HashMap<>();
 
+    private final Map<SteeredName, Instant> heldSince = new HashMap<>();
+
     private Collection<NameSpec> undecided = List.of();
     private Function<NameSpec, NameHealth> health = name -> NameHealth.NONE;
 
@@ -59,9 +61,14 @@ public final class RecentMoves {
     public RecentFailovers begin(Spec spec, SortedMap<SteeredName, NameView> views, Instant now) {
         left.values().forEach(names -> forgetOld(names, now));
         changed.values().forEach(names -> forgetOld(names, now));
+        heldSince.keySet().retainAll(spec.names().keySet());
         counted = Optional.empty();
         return new RecentFailovers(
-                spec.names().size(), (move, cdn) -> of(left, new MoveOff(move, cdn)), cdn -> of(changed, cdn), () -> {
+                spec.names().size(),
+                (move, cdn) -> of(left, new MoveOff(move, cdn)),
+                cdn -> of(changed, cdn),
+                name -> Optional.ofNullable(heldSince.get(name)),
+                () -> {
                     counted = counted.or(() -> Optional.of(spread(spec, views, evaluateAhead(now))));
                     return counted.orElseThrow();
                 });
@@ -103,16 +110,24 @@ public final class RecentMoves {
         return Collections.unmodifiableSequencedMap(moves.getOrDefault(key, new LinkedHashMap<>()));
     }
 
-    /** Notes the CDNs that lose share by a written decision. */
+    /** Notes the CDNs that lose share by a written decision, and the names that have to wait for their turn. */
     public void note(SteeredName name, Decision decision) {
         ahead.remove(name);
-        if (decision.writes()) {
-            for (CdnId cdn : decision.loses()) {
-                changed.computeIfAbsent(cdn, added -> new LinkedHashMap<>()).putLast(name, decision.at());
-                if (RecentFailovers.counts(decision.move())) {
-                    left.computeIfAbsent(new MoveOff(decision.move(), cdn), added -> new LinkedHashMap<>())
-                            .putLast(name, decision.at());
-                }
+        if (RecentFailovers.holds(decision)) {
+            heldSince.merge(name, decision.at(), ClockSkewGuard::happened);
+        } else {
+            heldSince.remove(name);
+        }
+        if (!decision.writes()) {
+            return;
+        }
+        for (CdnId cdn : decision.loses()) {
+            changed.computeIfAbsent(cdn, added -> new LinkedHashMap<>()).putLast(name, decision.at());
+        }
+        if (RecentFailovers.counts(decision.move())) {
+            for (CdnId cdn : RecentFailovers.causes(decision.move(), decision.loses(), decision::verdictsWhereLeft)) {
+                left.computeIfAbsent(new MoveOff(decision.move(), cdn), added -> new LinkedHashMap<>())
+                        .putLast(name, decision.at());
             }
         }
     }

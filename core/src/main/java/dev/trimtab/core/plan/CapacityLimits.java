@@ -484,6 +484,14 @@ public final class CapacityLimits {
                         !limit.origin() && !limit.allows(from) && limit.load(to) < limit.load(from) - ROUNDING_BP);
     }
 
+    /** Whether the measured demand exceeds a limit of a CDN. */
+    public boolean overloadedByDemand(CdnId cdn) {
+        boolean measured = signals.demand() != LoadSignals.NONE.demand()
+                || signals.totalRps().containsKey(cdn);
+        return measured
+                && limits.stream().anyMatch(limit -> limit.cdn().equals(cdn) && !limit.allows(situation.published()));
+    }
+
     /** Whether the CDNs can serve these shares once their caches are warm. */
     boolean suffice(Plan plan) {
         return fit(new TreeMap<>(), basisPoints(plan), Use.DIRECT).part() == 1;

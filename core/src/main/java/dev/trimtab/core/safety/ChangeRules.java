@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Safety rules about when, how much and how often DNS may change. They limit returns more than failovers. */
 final class ChangeRules {
@@ -72,15 +73,15 @@ final class ChangeRules {
     /**
      * Limits how many names may leave a CDN within a minute, unless it fails for many names. A wrong configuration, a
      * broken probe or a bug then moves only a few names at first, and an operator has time to react. Users on an
-     * UNHEALTHY target wait for a minute at most. Returns are limited by their steps; operators are not limited.
+     * UNHEALTHY or measurably overloaded target wait for a minute at most. Returns are limited by their steps; operators are not limited.
      */
     static final SafetyRule NAMES_AT_ONCE = new SafetyRule(
             "names-at-once",
             "a failover or a rebalancing away from a CDN when more than " + NAMES_MIN + " names, and more than "
                     + NAMES_PERCENT + " % of all, would leave it likewise within " + RecentFailovers.WINDOW.toSeconds()
-                    + " s. It allows the plan when the CDN is UNHEALTHY or DEGRADED for at least half of the names with a"
-                    + " verdict on it. Users on an UNHEALTHY target wait for at most"
-                    + " " + RecentFailovers.WINDOW.toSeconds() + " s",
+                    + " s, unless it is UNHEALTHY or DEGRADED for at least half of the names with a verdict on it. Users"
+                    + " of an UNHEALTHY target, or one with a measured overload, wait at most "
+                    + RecentFailovers.WINDOW.toSeconds() + " s",
             "waiting for a minute, or a verdict against the CDN for half of its names",
             ChangeRules::namesAtOnce);
 
@@ -196,9 +197,7 @@ final class ChangeRules {
     /** Whether a target loses share in a region where its verdict matches. */
     private static boolean leaves(SafetyReview.Input input, Predicate<Verdict> kind) {
         return input.name().targets().stream()
-                .anyMatch(target -> input.regionsLeaving(target.cdn())
-                        .flatMap(region -> input.verdict(region, target.cdn()).stream())
-                        .anyMatch(kind));
+                .anyMatch(target -> verdictsWhereLeft(input, target.cdn()).anyMatch(kind));
     }
 
     private static RuleResult namesAtOnce(SafetyReview.Input input) {
@@ -207,18 +206,22 @@ final class ChangeRules {
         }
         RecentFailovers recentFailovers = input.context().recentFailovers();
         int limit = Math.max(NAMES_MIN, Math.ceilDiv(recentFailovers.names() * NAMES_PERCENT, 100));
+        List<CdnId> sources = input.name().targets().stream()
+                .map(TargetSpec::cdn)
+                .filter(cdn -> input.regionsLeaving(cdn).findAny().isPresent())
+                .toList();
         int most = 0;
-        for (TargetSpec target : input.name().targets()) {
-            CdnId cdn = target.cdn();
+        for (CdnId cdn : RecentFailovers.causes(input.move(), sources, one -> verdictsWhereLeft(input, one))) {
             // Users may always leave a sorry page.
-            boolean sorry = input.spec().cdn(cdn).kind() == CdnKind.STATIC;
-            if (sorry || input.regionsLeaving(cdn).findAny().isEmpty()) {
+            if (input.spec().cdn(cdn).kind() == CdnKind.STATIC) {
                 continue;
             }
             SequencedMap<SteeredName, Instant> left = recentFailovers.left().apply(input.move(), cdn);
             int leaving = left.size() + (left.containsKey(input.name().name()) ? 0 : 1);
             most = Math.max(most, leaving);
-            Optional<Instant> free = failingSince(input, cdn).map(since -> since.plus(RecentFailovers.WINDOW));
+            Optional<Instant> free = failingSince(input, cdn)
+                    .or(() -> overloadWaitsSince(input, sources))
+                    .map(since -> since.plus(RecentFailovers.WINDOW));
             boolean waited = free.filter(at -> !input.at().isBefore(at)).isPresent();
             if (leaving > limit && !waited) {
                 RecentFailovers.Spread spread = Optional.ofNullable(
@@ -241,10 +244,26 @@ final class ChangeRules {
                 + RecentFailovers.WINDOW.toSeconds() + " s, limit " + limit);
     }
 
+    /**
+     * Since when a move off a CDN has waited that the measured demand overloads. All names share its capacity, and the demand may rise
+     * faster than a few names a minute can follow.
+     */
+    private static Optional<Instant> overloadWaitsSince(SafetyReview.Input input, List<CdnId> sources) {
+        return input.context()
+                .recentFailovers()
+                .heldSince()
+                .apply(input.name().name())
+                .filter(any -> input.move() == Move.REBALANCE
+                        && sources.stream().anyMatch(input.situation().limits()::overloadedByDemand));
+    }
+
+    private static Stream<Verdict> verdictsWhereLeft(SafetyReview.Input input, CdnId cdn) {
+        return input.regionsLeaving(cdn).flatMap(region -> input.verdict(region, cdn).stream());
+    }
+
     /** When the fault began, if the CDN is UNHEALTHY in a region where it loses users. Intermittent errors do not restart that time. */
     private static Optional<Instant> failingSince(SafetyReview.Input input, CdnId cdn) {
-        return input.regionsLeaving(cdn)
-                .flatMap(region -> input.verdict(region, cdn).stream())
+        return verdictsWhereLeft(input, cdn)
                 .filter(verdict -> verdict.state() == Verdict.State.UNHEALTHY)
                 .map(input.situation().targetStates()::since)
                 .min(Comparator.naturalOrder());

@@ -145,6 +145,14 @@ public record Decision(
         return sources().stream().map(TargetStates.Key::cdn).collect(Collectors.toCollection(TreeSet::new));
     }
 
+    /** The verdicts on a CDN in the regions where it loses share. */
+    public Stream<Verdict> verdictsWhereLeft(CdnId cdn) {
+        return sources().stream()
+                .filter(from -> from.cdn().equals(cdn))
+                .flatMap(from -> Stream.ofNullable(verdicts.get(from.region())))
+                .flatMap(byCdn -> Stream.ofNullable(byCdn.get(cdn)));
+    }
+
     /** CDNs that fail in a region where they have users. */
     public SortedSet<CdnId> failingWithUsers() {
         TreeSet<CdnId> failing = new TreeSet<>();

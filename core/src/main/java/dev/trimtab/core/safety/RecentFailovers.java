@@ -1,17 +1,22 @@
 package dev.trimtab.core.safety;
 
+import dev.trimtab.core.health.Verdict;
 import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.SteeredName;
 import dev.trimtab.core.plan.Move;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Recent changes of all names that left a CDN. A fault of one CDN affects many names, and so does a fault of Trimtab.
@@ -22,12 +27,14 @@ import java.util.function.Supplier;
  * @param left names that took share from a CDN within {@link #WINDOW}, with the time, the earliest first. Failovers and
  *     rebalancing count separately, so that new weights of some names delay no failover of others
  * @param changed the same for any reason, also in a return or for an operator
+ * @param heldSince since when the rule {@code names-at-once} has held a name without a break
  * @param spread for how many names each CDN fails
  */
 public record RecentFailovers(
         int names,
         BiFunction<Move, CdnId, SequencedMap<SteeredName, Instant>> left,
         Function<CdnId, SequencedMap<SteeredName, Instant>> changed,
+        Function<SteeredName, Optional<Instant>> heldSince,
         Supplier<SortedMap<CdnId, Spread>> spread) {
     /** Names that left a CDN longer ago do not count. */
     public static final Duration WINDOW = Duration.ofMinutes(1);
@@ -41,12 +48,32 @@ public record RecentFailovers(
             int names,
             Function<CdnId, SequencedMap<SteeredName, Instant>> moved,
             Supplier<SortedMap<CdnId, Spread>> spread) {
-        this(names, (move, cdn) -> moved.apply(cdn), moved, spread);
+        this(names, (move, cdn) -> moved.apply(cdn), moved, name -> Optional.empty(), spread);
     }
 
     /** Whether the safety rule {@code names-at-once} counts and limits such moves. */
     public static boolean counts(Move move) {
         return move == Move.ESCAPE || move == Move.REBALANCE;
+    }
+
+    /**
+     * The CDNs for which that rule counts a move. In a failover from CDNs with a fault, users of the others only make room.
+     *
+     * @param sources the CDNs that lose users
+     * @param verdicts on a CDN, in the regions where it loses them
+     */
+    public static List<CdnId> causes(Move move, Collection<CdnId> sources, Function<CdnId, Stream<Verdict>> verdicts) {
+        List<CdnId> faulty = sources.stream()
+                .filter(cdn -> verdicts.apply(cdn)
+                        .map(Verdict::state)
+                        .anyMatch(state -> state.fails() || state == Verdict.State.DEGRADED))
+                .toList();
+        return move == Move.ESCAPE && !faulty.isEmpty() ? faulty : List.copyOf(sources);
+    }
+
+    /** Whether that rule holds a decision. */
+    public static boolean holds(Decision decision) {
+        return decision.heldBy().map(RuleResult::rule).equals(Optional.of(ChangeRules.NAMES_AT_ONCE.name()));
     }
 
     /**
