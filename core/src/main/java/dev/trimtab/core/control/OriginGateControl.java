@@ -8,6 +8,7 @@ import dev.trimtab.core.name.ClockSkewGuard;
 import dev.trimtab.core.name.SteeredName;
 import dev.trimtab.core.port.Leadership;
 import dev.trimtab.core.port.LoopPorts;
+import dev.trimtab.core.port.PlanStore;
 import dev.trimtab.core.spec.CdnSpec;
 import dev.trimtab.core.spec.DetectSpec;
 import dev.trimtab.core.spec.Spec;
@@ -31,7 +32,7 @@ import java.util.stream.Stream;
  * Opens the gates of origins that plans need, and closes them when no plan does. Only the leader sends requests. They
  * run in their own lanes and delay nothing. Used only by the thread of the control loop, except for the answers.
  *
- * <p>No gate is closed before the records of all names with its origin were read, or while resolvers may have cached it.
+ * <p>No gate is closed before the records of all names with its origin were read, while resolvers may have cached it, or while a removed name uses it.
  * Apart from that, a new leader closes all gates that no plan needs after a minute.
  */
 final class OriginGateControl {
@@ -45,6 +46,8 @@ final class OriginGateControl {
     private final SortedMap<SteeredName, SortedSet<CdnId>> needed = new TreeMap<>();
     /** When DNS may last have answered with each origin. A new leader assumes that it did until now. */
     private final Map<CdnId, Instant> lastAnswered = new HashMap<>();
+    /** The token of each gate when it was reported that a removed name keeps it open. */
+    private final Map<CdnId, String> keptOpen = new HashMap<>();
 
     OriginGateControl(LoopPorts ports, NameStates states) {
         this.ports = ports;
@@ -85,14 +88,12 @@ final class OriginGateControl {
 
     /** The address of the gate was part of the removed configuration, so it cannot be closed any more. */
     private void abandoned(CdnId cdn, OriginGate gate, Instant now) {
-        ports.events()
-                .accept(Event.of(
-                                Event.Type.GATE_REFUSED,
-                                now,
-                                cdn + ": the gate is no longer configured, but " + gate.sentence()
-                                        + "; close it by hand")
-                        .with("cdn", cdn)
-                        .with("gate", gate.getClass().getSimpleName()));
+        report(
+                Event.Type.GATE_REFUSED,
+                now,
+                cdn,
+                gate,
+                "the gate is no longer configured, but " + gate.sentence() + "; close it by hand");
     }
 
     /** Notes the origins behind gates that the plan of a name needs, until its next step. */
@@ -124,12 +125,13 @@ final class OriginGateControl {
             if (!withoutUsers || !lastAnswered.containsKey(cdn)) {
                 lastAnswered.put(cdn, now);
             }
+            Optional<SteeredName> removed = closed ? Optional.empty() : removedNameUsing(round, cdn);
             OriginGate.Step step = gate.next(
                     new OriginGate.Observation(
                             needed.values().stream().anyMatch(origins -> origins.contains(cdn)),
                             carries,
                             withoutUsers,
-                            !closed && mayBeCached(round, cdn),
+                            removed.isPresent() || (!closed && mayBeCached(round, cdn)),
                             opened -> proven(round, cdn, opened),
                             proofMax(round, cdn),
                             Optional.ofNullable(answers.remove(gate.token()))),
@@ -137,6 +139,7 @@ final class OriginGateControl {
                     now);
             next.put(cdn, step.gate());
             raise(cdn, gate, step.gate(), now);
+            removed.ifPresent(name -> reportKeptOpen(cdn, step.gate(), name, now));
             step.request().ifPresent(request -> send(spec, request, step.gate().token()));
         });
         gates = next.equals(gates) ? gates : next;
@@ -192,6 +195,38 @@ final class OriginGateControl {
                         .noneMatch(answer -> answer.cdn().equals(cdn));
     }
 
+    /** The records of a removed name stay until it is retired. They keep a gate open, but open none: Trimtab may not write them. */
+    private Optional<SteeredName> removedNameUsing(RoundView round, CdnId cdn) {
+        SortedMap<SteeredName, PlanStore.Memory> stored = ports.plans().all();
+        return round.orphans().stream()
+                .filter(name -> stored.getOrDefault(name, PlanStore.Memory.NONE)
+                        .publication()
+                        .filter(last -> last.plan().uses(cdn))
+                        .isPresent())
+                .findFirst();
+    }
+
+    /** Otherwise nobody would know why a firewall stays open. */
+    private void reportKeptOpen(CdnId cdn, OriginGate gate, SteeredName removed, Instant now) {
+        String reported = keptOpen.put(cdn, gate.token());
+        if (!gate.token().equals(reported)) {
+            report(
+                    Event.Type.GATE_CHANGED,
+                    now,
+                    cdn,
+                    gate,
+                    "the gate will not be asked to close, because the last plan of the removed name " + removed
+                            + " uses this origin; run `trimtab retire " + removed + "`, or close it by hand");
+        }
+    }
+
+    private void report(Event.Type type, Instant now, CdnId cdn, OriginGate gate, String sentence) {
+        ports.events()
+                .accept(Event.of(type, now, cdn + ": " + sentence)
+                        .with("cdn", cdn)
+                        .with("gate", gate.getClass().getSimpleName()));
+    }
+
     /**
      * Whether a quorum reaches the origin from outside in any region, for a name that needs it, by probes that all started
      * after the gate opened. Regions that do not reach it get no users there.
@@ -238,16 +273,13 @@ final class OriginGateControl {
             case OriginGate.Open open -> false;
         };
         if (!after.equals(before)) {
-            ports.events()
-                    .accept(Event.of(
-                                    refused ? Event.Type.GATE_REFUSED : Event.Type.GATE_CHANGED,
-                                    now,
-                                    cdn + ": " + after.sentence()
-                                            + (refused
-                                                    ? "; the origin gets no share, and its users stay where they are"
-                                                    : ""))
-                            .with("cdn", cdn)
-                            .with("gate", after.getClass().getSimpleName()));
+            String consequence = refused ? "; the origin gets no share, and its users stay where they are" : "";
+            report(
+                    refused ? Event.Type.GATE_REFUSED : Event.Type.GATE_CHANGED,
+                    now,
+                    cdn,
+                    after,
+                    after.sentence() + consequence);
         }
     }
 }

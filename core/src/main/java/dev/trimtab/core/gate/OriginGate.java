@@ -60,7 +60,7 @@ public sealed interface OriginGate {
      * @param wanted whether the plan of any name needs it
      * @param carries whether any name gives it share
      * @param withoutUsers whether it has no share, and it is certain that no records send users there
-     * @param cached whether resolvers may still answer with it
+     * @param cached whether resolvers may still answer with it, from their caches or from the records of a removed name
      * @param provenSince whether probes from outside reach the origin that were started after a given time
      * @param proofMax how long that may take
      * @param answer the answer to the last request, reported once

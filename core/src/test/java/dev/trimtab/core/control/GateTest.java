@@ -16,6 +16,7 @@ import dev.trimtab.core.intervention.Intervention;
 import dev.trimtab.core.name.ProviderId;
 import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.name.Shares;
+import dev.trimtab.core.name.SteeredName;
 import dev.trimtab.core.port.DnsProvider;
 import dev.trimtab.core.records.Capabilities;
 import dev.trimtab.core.spec.CdnSpec;
@@ -393,6 +394,60 @@ class GateTest {
         assertThat(world.events).extracting(Event::sentence).doesNotContain("origin: the gate is closing");
         world.run(Duration.ofMinutes(12));
         assertThat(world.gate.isOpen()).isFalse();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void a_gate_stays_open_for_the_users_of_a_removed_name_until_it_is_retired(boolean newLeader) {
+        World world = gated();
+        bothEdges(world);
+        world.run(Duration.ofSeconds(25));
+        assertThat(world.published().of(ORIGIN)).isPositive();
+        world.configure(new TreeMap<>());
+        if (newLeader) {
+            world.restart();
+        }
+
+        world.run(OriginGate.IDLE_MAX.plusMinutes(2));
+        assertThat(world.gate.isOpen()).isTrue();
+        assertThat(world.events)
+                .extracting(Event::sentence)
+                .filteredOn(text -> text.contains("trimtab retire www"))
+                .hasSize(1);
+
+        world.stored.remove(World.WWW);
+        world.run(OriginGate.IDLE_MAX.plusMinutes(1));
+        assertThat(world.gate.isOpen()).isFalse();
+    }
+
+    @Test
+    void a_removed_name_does_not_delay_the_report_that_a_gate_does_not_answer() {
+        World world = gated();
+        pinToOrigin(world);
+        world.stored.put(SteeredName.of("old.steer.example.com"), world.stored.get(World.WWW));
+        world.interventions().end("p1", world.now);
+        world.run(Duration.ofMinutes(3));
+        assertThat(world.published().of(ORIGIN)).isZero();
+        world.gate.behaves(Manner.BREAKS);
+        world.restart();
+        bothEdges(world);
+
+        world.run(OriginGate.ANSWER_MAX.plusSeconds(30));
+
+        assertThat(world.events).extracting(Event::type).contains(Event.Type.GATE_REFUSED);
+    }
+
+    @Test
+    void a_new_leader_neither_opens_nor_closes_a_gate_for_a_removed_name() {
+        World world = gated();
+        bothEdges(world);
+        world.run(Duration.ofSeconds(25));
+        List<OriginGate.Request> before = world.gate.asked();
+        world.configure(new TreeMap<>());
+        world.restart();
+
+        world.run(Duration.ofMinutes(3));
+        assertThat(since(before, world)).isEmpty();
     }
 
     @Test
