@@ -23,9 +23,6 @@ record Failovers(Situation situation, RegionId region, Planner.Refused refused) 
     /** For so long after an origin has recovered, edges may still answer with its errors from their caches. */
     private static final Duration ERRORS_CACHED = Duration.ofMinutes(1);
 
-    /** Errors may make the other edge UNHEALTHY again and again, so the wait needs an end of its own. */
-    private static final Duration SHORT_FAULT_MAX = Duration.ofMinutes(5);
-
     /** Users leave a sorry page only for a target that answers most requests. */
     private static final double HALF = 0.5;
 
@@ -328,7 +325,7 @@ record Failovers(Situation situation, RegionId region, Planner.Refused refused) 
 
     /**
      * Until when users wait on a failing edge, because the other edges failed recently too: users may not go back to
-     * it yet, or the fault is younger than a {@link #shortFault} and the other edge has not worked well for five minutes. A
+     * it yet, or the fault is younger than {@link ReturnConditions#failoverWait} and the other edge has not worked well for five minutes. A
      * short fault would be over before users follow a DNS change. Empty when users need not wait, or no other edge
      * works.
      */
@@ -354,18 +351,7 @@ record Failovers(Situation situation, RegionId region, Planner.Refused refused) 
         }
         boolean sameFault = failing.evidence().passedInARow() == 0 && other.faultless() && !other.hasManyErrors();
         Instant began = sameFault ? situation.targetStates().since(failing) : failing.since();
-        return began.plus(shortFault(began, other));
-    }
-
-    /**
-     * One TTL, because users would not follow sooner. But a long TTL must not keep them on a dead edge: beyond the usual 30 seconds,
-     * they wait only until the other edge has been usable for five minutes.
-     */
-    private Duration shortFault(Instant began, Target other) {
-        long untilLongOver =
-                Duration.between(began, other.returns().outageLongOverAt()).toMillis();
-        long most = Math.clamp(untilLongOver, Situation.USERS_FOLLOW.toMillis(), SHORT_FAULT_MAX.toMillis());
-        return Duration.ofMillis(Math.min(situation.name().ttl().toMillis(), most));
+        return began.plus(other.returns().failoverWait());
     }
 
     /** Whether a sorry page may take the users of an origin: all other targets but drained origins have been down for as long as it requires. */

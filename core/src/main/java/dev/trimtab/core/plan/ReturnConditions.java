@@ -471,7 +471,7 @@ final class ReturnConditions {
     }
 
     /**
-     * From when an edge that has failed may take users back: after it has worked for one TTL, and after five
+     * From when an edge that has failed may take users back: after it has worked for the {@link #failoverWait}, and after five
      * minutes in any case. Two CDNs that fail alternately then do not push users back and forth.
      */
     Instant takesFailoverFrom() {
@@ -483,8 +483,19 @@ final class ReturnConditions {
             return Instant.MIN;
         }
         Instant rested = out.since().plus(JUST_LEFT);
-        Instant works = target.verdict().sameUseSince().plus(situation.name().ttl());
+        Instant works = target.verdict().sameUseSince().plus(failoverWait());
         return target.usable() && works.isBefore(rested) ? works : rested;
+    }
+
+    /**
+     * How long a failover to this CDN waits if it failed lately: a short fault is over before users follow a DNS change. The wait doubles
+     * with each relapse while the CDN flaps, up to one TTL.
+     */
+    Duration failoverWait() {
+        Duration wait = outageLongOver()
+                ? Situation.USERS_FOLLOW
+                : target.remembered().relapses().doubled(Situation.USERS_FOLLOW, situation.now());
+        return Collections.min(List.of(wait, situation.name().ttl(), JUST_LEFT));
     }
 
     /** Users on a sorry page do not wait. Nor do those of a dead target if this one has lasting errors: each run of them would restart the wait. */

@@ -64,7 +64,7 @@ public record Situation(
     /** Parts of a move that a limit has shortened are at least this far apart, so that few writes are needed. */
     static final Duration MORE_AFTER = Duration.ofMinutes(2);
 
-    /** The usual TTL. With the name's own, frequent changes of a name with a long one would hold a return for ever. */
+    /** The usual TTL. The name's own may be hours, and would hold a failover or a return for as long. */
     static final Duration USERS_FOLLOW = Duration.ofSeconds(30);
 
     public Situation {

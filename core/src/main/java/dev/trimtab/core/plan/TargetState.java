@@ -200,9 +200,13 @@ public sealed interface TargetState {
             if (!failback.doubleOnRelapse()) {
                 return failback.holdDown();
             }
-            int doublings = (int) Math.min(20, Math.round(penaltyAt(now)));
-            Duration doubled = failback.holdDown().multipliedBy(1L << doublings);
+            Duration doubled = doubled(failback.holdDown(), now);
             return doubled.compareTo(failback.holdDownMax()) > 0 ? failback.holdDownMax() : doubled;
+        }
+
+        /** A time, doubled for each relapse that still counts. */
+        Duration doubled(Duration time, Instant now) {
+            return time.multipliedBy(1L << Math.min(20, Math.round(penaltyAt(now))));
         }
     }
 

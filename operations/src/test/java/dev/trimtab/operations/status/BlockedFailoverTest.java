@@ -340,7 +340,7 @@ class BlockedFailoverTest {
         assertThat(RoundProblems.blocked(world.loop().view().orElseThrow()))
                 .singleElement()
                 .satisfies(blocked -> assertThat(blocked.sentence())
-                        .contains("edge-a keeps 82 %: users wait until 10:03:05 UTC at the latest,"
+                        .contains("edge-a keeps 82 %: users wait until 10:02:35 UTC at the latest,"
                                 + " because the other edges failed"));
     }
 

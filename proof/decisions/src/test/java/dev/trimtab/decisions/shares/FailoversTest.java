@@ -8,6 +8,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -635,7 +637,7 @@ class FailoversTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"30m, 30m40s", "6m, 11m10s"})
+    @CsvSource({"30m, 30m40s", "6m, 7m"})
     void a_long_ttl_does_not_keep_users_on_a_dead_cdn_beside_one_with_errors(String dies, String end) {
         assertThat(lastShares("""
                 settings default ttl=3600
@@ -646,5 +648,34 @@ class FailoversTest {
                 %s fail b 100%% *
                 end %s
                 """.formatted(dies, end))).containsOnlyKeys("a");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {60, 300, 3_600})
+    void a_long_ttl_does_not_keep_users_on_a_dead_cdn_beside_one_that_has_just_recovered(int ttl) {
+        assertThat(lastShares("""
+                settings default ttl=%d
+                edge a weight=70
+                edge b weight=30
+                1m fail a 100%% *
+                2m fail a 0%% *
+                3m fail b 100%% *
+                end 3m45s
+                """.formatted(ttl))).containsOnlyKeys("a");
+    }
+
+    @Test
+    void with_a_long_ttl_users_soon_stop_following_two_cdns_that_fail_in_turns() {
+        String outages = IntStream.range(0, 10)
+                .mapToObj(turn -> "%ds fail %3$s 100%% *%n%ds fail %3$s 0%% *%n"
+                        .formatted(60 + 90 * turn, 120 + 90 * turn, turn % 2 == 0 ? "a" : "b"))
+                .collect(Collectors.joining());
+
+        assertThat(Runs.allShares("""
+                settings default ttl=300
+                edge a weight=70
+                edge b weight=30
+                end 16m
+                """ + outages)).hasSizeLessThanOrEqualTo(5);
     }
 }
