@@ -9,6 +9,7 @@ import dev.trimtab.core.name.ProviderId;
 import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.name.SortedArrayMap;
 import dev.trimtab.core.name.SteeredName;
+import dev.trimtab.core.plan.Move;
 import dev.trimtab.core.plan.Plan;
 import dev.trimtab.core.port.DnsProvider;
 import dev.trimtab.core.port.Leadership;
@@ -16,6 +17,7 @@ import dev.trimtab.core.port.LoopPorts;
 import dev.trimtab.core.records.Capabilities;
 import dev.trimtab.core.records.Publication;
 import dev.trimtab.core.records.Snapshot;
+import dev.trimtab.core.safety.Decision;
 import dev.trimtab.core.safety.SafetyContext;
 import dev.trimtab.core.spec.NameSpec;
 import dev.trimtab.core.spec.Spec;
@@ -67,6 +69,7 @@ public final class ControlLoop {
     private final InputReader inputs;
     private final WorkQueue queue = new WorkQueue();
     private final NameStates states;
+    private final TestWrites testWrites;
     private final Synchronizer synchronizer;
     private final RecentMoves recentMoves = new RecentMoves();
     private final OriginGateControl gateControl;
@@ -110,7 +113,7 @@ public final class ControlLoop {
         this.spec = spec;
         this.parallelFrom = parallelFrom;
         this.batch = batch;
-        TestWrites testWrites = new TestWrites(ports, writeTimeout);
+        this.testWrites = new TestWrites(ports, writeTimeout);
         this.synchronizer = new Synchronizer(ports, testWrites, owner, writeTimeout);
         this.inputs = new InputReader(ports, synchronizer, testWrites);
         this.states = new NameStates(ports, (name, plan) -> PlanTakeover.delivered(stopWrites(name), plan));
@@ -442,6 +445,10 @@ public final class ControlLoop {
                 synchronizer.nextReadAt(step.name(), result.state().memory().publication(), providers, step.now());
         queue.addAt(step.name().name(), Reconciler.recheckAt(candidate, result, readAt));
         gateControl.need(step.name().name(), candidate.needed());
+        Decision decision = result.decision();
+        if (decision.holds() && (decision.move() == Move.ESCAPE || decision.move() == Move.OPERATOR)) {
+            testWrites.await(step.name().providers());
+        }
         if (approvals.endsAfter(step, result)) {
             queue.add(step.name().name());
         }

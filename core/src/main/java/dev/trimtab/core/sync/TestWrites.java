@@ -17,10 +17,13 @@ import dev.trimtab.core.spec.NameSpec;
 import dev.trimtab.core.spec.Spec;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -40,6 +43,9 @@ public final class TestWrites {
      */
     private static final Duration THROTTLED_MAX = Duration.ofMinutes(10);
 
+    /** Pause after a success at a lost provider, while a plan waits for the next ones. Otherwise longer pauses keep the alert steady. */
+    private static final Duration CONFIRM_AFTER = Duration.ofSeconds(5);
+
     private final LoopPorts ports;
     private final Duration timeout;
     private final Map<ProviderId, TestWriteHistory> histories = new ConcurrentHashMap<>();
@@ -49,6 +55,9 @@ public final class TestWrites {
 
     /** When to report that all test writes were throttled; {@link Instant#MAX} after the report. */
     private final Map<ProviderId, Instant> reportThrottledAt = new ConcurrentHashMap<>();
+
+    /** Providers of names whose failover, drain or pin was held since the last round. */
+    private final Set<ProviderId> awaited = ConcurrentHashMap.newKeySet();
 
     /** The names that may be written, by provider. */
     private volatile SortedMap<ProviderId, List<NameSpec>> written = new TreeMap<>();
@@ -100,7 +109,7 @@ public final class TestWrites {
         histories.keySet().retainAll(written.keySet());
         written.forEach((id, names) -> {
             DnsProvider provider = providers.get(id);
-            boolean due = of(id).due(spec.publish().testWriteEvery(), now)
+            boolean due = of(id).due(pause(id, spec), now)
                     && ClockSkewGuard.over(
                             postponed.getOrDefault(id, Instant.EPOCH), TestWriteHistory.TROUBLED_EVERY, now);
             if (provider != null
@@ -113,6 +122,22 @@ public final class TestWrites {
                 ports.lanes().start(id, lane, WriteLanes.Urgency.ROUTINE, () -> sendTestWrite(provider));
             }
         });
+        awaited.clear();
+    }
+
+    /** Notes for the next round that an urgent plan is held, which may be for the test writes of these providers. */
+    public void await(Collection<ProviderId> providers) {
+        awaited.addAll(providers);
+    }
+
+    private Duration pause(ProviderId provider, Spec spec) {
+        TestWriteHistory history = of(provider);
+        boolean recovers = history.state() == TestWriteHistory.State.LOST
+                && history.newestAttempt()
+                        .filter(TestWriteHistory.Attempt::accepted)
+                        .isPresent();
+        Duration usual = spec.publish().testWriteEvery();
+        return recovers && awaited.contains(provider) ? Collections.min(List.of(usual, CONFIRM_AFTER)) : usual;
     }
 
     /** Whether a name may be written at a provider, so that the provider needs test writes. */

@@ -805,4 +805,15 @@ class AlarmsTest {
                 end 4m
                 """)).contains("blocker=own-rule").doesNotContain("blocker=capacity");
     }
+
+    @Test
+    void short_recoveries_of_a_provider_do_not_repeat_its_alarm() {
+        assertThat(alarms("""
+                edge a weight=100
+                1m api dns1 fails
+                10m api dns1 works
+                10m45s api dns1 fails
+                end 20m
+                """)).containsOnlyOnce("type=lever_lost");
+    }
 }
