@@ -252,10 +252,18 @@ record Target(Situation situation, RegionId region, CdnId cdn) {
 
     /** Whether it is an edge that has served nothing for five minutes. Helping its users is then worth some risk for others. */
     boolean longDead() {
-        return edge() && servesNothing() && situation.reached(verdict().since().plus(LONG_OUTAGE));
+        if (!edge() || !servesNothing()) {
+            return false;
+        }
+        // A verdict begins anew after a restart. So the remembered start counts, unless the edge has worked since.
+        boolean neverPassed = verdict().evidence().window().allFailed();
+        Instant since = neverPassed
+                ? situation.targetStates().since(verdict())
+                : verdict().since();
+        return situation.reached(since.plus(LONG_OUTAGE));
     }
 
-    /** Whether it is UNHEALTHY, and its fault is five minutes old. Unlike in {@link #longDead}, it may serve most pages, and its verdict may be new. */
+    /** Whether it is UNHEALTHY, and its fault is five minutes old. Unlike in {@link #longDead}, it may serve most pages. */
     boolean longUnhealthy() {
         return unhealthy()
                 && situation.reached(situation.targetStates().since(verdict()).plus(LONG_OUTAGE));
@@ -277,11 +285,16 @@ record Target(Situation situation, RegionId region, CdnId cdn) {
 
     /** The part of its requests that fail at present. */
     double failureRatio() {
-        return servesNothing()
-                ? 1
-                : regionalOutage()
-                        .map(AffectedUsers::failingNow)
-                        .orElse(verdict().evidence().present().ratio());
+        if (servesNothing()) {
+            return 1;
+        }
+
+        Evidence evidence = verdict().evidence();
+        boolean recovered =
+                usable() && evidence.presentContainsOutage() && evidence.fresh().probes() > 0;
+        return regionalOutage()
+                .map(AffectedUsers::failingNow)
+                .orElse((recovered ? evidence.fresh() : evidence.present()).ratio());
     }
 
     /** The part of its pages that may fail at present. Each failed probe counts as one of a page, because cached objects may pass. */

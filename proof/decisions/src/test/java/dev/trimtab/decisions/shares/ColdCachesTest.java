@@ -423,4 +423,19 @@ class ColdCachesTest {
                 end 30m
                 """)).containsOnlyKeys("b");
     }
+
+    @Test
+    void a_restart_does_not_make_a_long_outage_count_as_a_new_one() {
+        assertThat(lastShares("""
+                settings default scheduled=true
+                edge a weight=100 warm=90% cold=10%
+                edge b weight=0 warm=90% cold=10%
+                origin o capacity=40%
+                1m fail a 100% *
+                1m fail b 100% *
+                5m fail b 0% *
+                6m20s restart
+                end 10m
+                """).get("a")).isLessThan(5_000);
+    }
 }

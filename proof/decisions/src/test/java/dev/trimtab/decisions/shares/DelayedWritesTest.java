@@ -554,4 +554,34 @@ class DelayedWritesTest {
                 end 25m
                 """).get("b")).isGreaterThan(5_000);
     }
+
+    @Test
+    void a_failover_follows_within_a_minute_when_test_writes_succeed_again() {
+        assertThat(lastShares("""
+                edge a weight=70
+                edge b weight=30
+                55s api dns1 fails
+                1m fail a 100% *
+                10m api dns1 works
+                end 10m45s
+                """)).containsOnlyKeys("b");
+    }
+
+    @Test
+    void a_recovered_provider_moves_no_users_from_a_cdn_whose_outage_has_just_ended_to_a_dead_one() {
+        assertThat(Runs.lastSharesAt("dns1", """
+                settings default scheduled=true
+                provider dns1 powerdns
+                provider dns2 powerdns
+                edge a weight=70
+                edge b weight=30
+                origin o capacity=40%
+                55s api dns1 fails
+                1m fail a 100% *
+                3m fail a 0% *
+                3m10s fail b 100% *
+                3m15s api dns1 works
+                end 4m
+                """)).containsEntry("a", 7_000);
+    }
 }
