@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -32,8 +33,8 @@ import java.util.stream.Stream;
  * Opens the gates of origins that plans need, and closes them when no plan does. Only the leader sends requests. They
  * run in their own lanes and delay nothing. Used only by the thread of the control loop, except for the answers.
  *
- * <p>No gate is closed before the records of all names with its origin were read, while resolvers may have cached it, or while a removed name uses it.
- * Apart from that, a new leader closes all gates that no plan needs after a minute.
+ * <p>No gate is closed before the records of all names with its origin were read, while resolvers may have cached it, or while
+ * a removed name uses it. Apart from that, a new leader closes all gates that no plan needs after a minute.
  */
 final class OriginGateControl {
     private final LoopPorts ports;
@@ -46,8 +47,8 @@ final class OriginGateControl {
     private final SortedMap<SteeredName, SortedSet<CdnId>> needed = new TreeMap<>();
     /** When DNS may last have answered with each origin. A new leader assumes that it did until now. */
     private final Map<CdnId, Instant> lastAnswered = new HashMap<>();
-    /** The token of each gate when it was reported that a removed name keeps it open. */
-    private final Map<CdnId, String> keptOpen = new HashMap<>();
+    /** Gates that only a removed name keeps open, once that is reported. */
+    private final Set<CdnId> keptOpen = new HashSet<>();
 
     OriginGateControl(LoopPorts ports, NameStates states) {
         this.ports = ports;
@@ -122,13 +123,14 @@ final class OriginGateControl {
             // A closed gate is the usual case, and needs no look at the records of all names.
             boolean closed = gate instanceof OriginGate.Closed;
             boolean withoutUsers = !carries && (closed || unused(round, cdn));
-            if (!withoutUsers || !lastAnswered.containsKey(cdn)) {
+            Optional<SteeredName> removed = closed ? Optional.empty() : removedNameUsing(round, cdn);
+            if (!withoutUsers || removed.isPresent() || !lastAnswered.containsKey(cdn)) {
                 lastAnswered.put(cdn, now);
             }
-            Optional<SteeredName> removed = closed ? Optional.empty() : removedNameUsing(round, cdn);
+            boolean wanted = needed.values().stream().anyMatch(origins -> origins.contains(cdn));
             OriginGate.Step step = gate.next(
                     new OriginGate.Observation(
-                            needed.values().stream().anyMatch(origins -> origins.contains(cdn)),
+                            wanted,
                             carries,
                             withoutUsers,
                             removed.isPresent() || (!closed && mayBeCached(round, cdn)),
@@ -139,7 +141,8 @@ final class OriginGateControl {
                     now);
             next.put(cdn, step.gate());
             raise(cdn, gate, step.gate(), now);
-            removed.ifPresent(name -> reportKeptOpen(cdn, step.gate(), name, now));
+            removed.filter(any -> withoutUsers && !wanted)
+                    .ifPresentOrElse(name -> reportKeptOpen(cdn, step.gate(), name, now), () -> keptOpen.remove(cdn));
             step.request().ifPresent(request -> send(spec, request, step.gate().token()));
         });
         gates = next.equals(gates) ? gates : next;
@@ -208,8 +211,7 @@ final class OriginGateControl {
 
     /** Otherwise nobody would know why a firewall stays open. */
     private void reportKeptOpen(CdnId cdn, OriginGate gate, SteeredName removed, Instant now) {
-        String reported = keptOpen.put(cdn, gate.token());
-        if (!gate.token().equals(reported)) {
+        if (keptOpen.add(cdn)) {
             report(
                     Event.Type.GATE_CHANGED,
                     now,
