@@ -421,7 +421,7 @@ public final class ControlLoop {
         SteeredName name = candidate.input().name().name();
         NameState known = states.get(name);
         states.put(name, result.state(), input.lease().isPresent());
-        recentMoves.note(name, result.decision());
+        recentMoves.note(name, result.decision(), candidate.outcome()::situation);
         if (withdraws(candidate, known)) {
             approvals.withdrawn(name);
             Plan restored = candidate.state().current().orElseThrow();

@@ -7,6 +7,7 @@ import dev.trimtab.core.name.ClockSkewGuard;
 import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.name.SteeredName;
 import dev.trimtab.core.plan.Move;
+import dev.trimtab.core.plan.Situation;
 import dev.trimtab.core.safety.Decision;
 import dev.trimtab.core.safety.RecentFailovers;
 import dev.trimtab.core.spec.NameSpec;
@@ -26,6 +27,7 @@ import java.util.SequencedMap;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** Keeps track of which names left which CDN recently. Used only by the thread of the control loop. */
@@ -40,7 +42,7 @@ public final class RecentMoves {
     /** With returns and operators' moves, which must not delay a failover. */
     private final Map<CdnId, SequencedMap<SteeredName, Instant>> changed = new HashMap<>();
 
-    private final Map<SteeredName, Instant> heldSince = new HashMap<>();
+    private final Map<SteeredName, Instant> overloadedSince = new HashMap<>();
 
     private Collection<NameSpec> undecided = List.of();
     private Function<NameSpec, NameHealth> health = name -> NameHealth.NONE;
@@ -61,13 +63,13 @@ public final class RecentMoves {
     public RecentFailovers begin(Spec spec, SortedMap<SteeredName, NameView> views, Instant now) {
         left.values().forEach(names -> forgetOld(names, now));
         changed.values().forEach(names -> forgetOld(names, now));
-        heldSince.keySet().retainAll(spec.names().keySet());
+        overloadedSince.keySet().retainAll(spec.names().keySet());
         counted = Optional.empty();
         return new RecentFailovers(
                 spec.names().size(),
                 (move, cdn) -> of(left, new MoveOff(move, cdn)),
                 cdn -> of(changed, cdn),
-                name -> Optional.ofNullable(heldSince.get(name)),
+                name -> Optional.ofNullable(overloadedSince.get(name)),
                 () -> {
                     counted = counted.or(() -> Optional.of(spread(spec, views, evaluateAhead(now))));
                     return counted.orElseThrow();
@@ -110,13 +112,13 @@ public final class RecentMoves {
         return Collections.unmodifiableSequencedMap(moves.getOrDefault(key, new LinkedHashMap<>()));
     }
 
-    /** Notes the CDNs that lose share by a written decision, and the names that have to wait for their turn. */
-    public void note(SteeredName name, Decision decision) {
+    /** Notes the CDNs that lose share by a written decision, and the overloads that have to wait. */
+    public void note(SteeredName name, Decision decision, Supplier<Situation> situation) {
         ahead.remove(name);
-        if (RecentFailovers.holds(decision)) {
-            heldSince.merge(name, decision.at(), ClockSkewGuard::happened);
+        if (RecentFailovers.holdsOverload(decision, situation)) {
+            overloadedSince.merge(name, decision.at(), ClockSkewGuard::happened);
         } else {
-            heldSince.remove(name);
+            overloadedSince.remove(name);
         }
         if (!decision.writes()) {
             return;

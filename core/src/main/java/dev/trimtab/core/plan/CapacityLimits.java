@@ -135,17 +135,17 @@ public final class CapacityLimits {
     }
 
     CapacityLimits(Situation situation) {
-        this(situation, false);
+        this(situation, situation.signals(), false);
     }
 
     /** The limits once all caches are warm. */
     static CapacityLimits whenWarm(Situation situation) {
-        return new CapacityLimits(situation, true);
+        return new CapacityLimits(situation, situation.signals(), true);
     }
 
-    private CapacityLimits(Situation situation, boolean warm) {
+    private CapacityLimits(Situation situation, LoadSignals signals, boolean warm) {
         this.situation = situation;
-        this.signals = situation.signals();
+        this.signals = signals;
         this.tolerated = any -> Map.of();
         this.demandMoves = signals.demand() != LoadSignals.NONE.demand()
                 || !signals.totalRps().isEmpty();
@@ -484,12 +484,13 @@ public final class CapacityLimits {
                         !limit.origin() && !limit.allows(from) && limit.load(to) < limit.load(from) - ROUNDING_BP);
     }
 
-    /** Whether the measured demand exceeds a limit of a CDN. */
-    public boolean overloadedByDemand(CdnId cdn) {
-        boolean measured = signals.demand() != LoadSignals.NONE.demand()
-                || signals.totalRps().containsKey(cdn);
-        return measured
-                && limits.stream().anyMatch(limit -> limit.cdn().equals(cdn) && !limit.allows(situation.published()));
+    /** Whether a CDN is above a limit by its signals, and would not be by the configuration alone. */
+    public boolean measuredOverload(CdnId cdn) {
+        return aboveLimit(cdn) && !new CapacityLimits(situation, LoadSignals.NONE, false).aboveLimit(cdn);
+    }
+
+    private boolean aboveLimit(CdnId cdn) {
+        return limits.stream().anyMatch(limit -> limit.cdn().equals(cdn) && !limit.allows(situation.published()));
     }
 
     /** Whether the CDNs can serve these shares once their caches are warm. */

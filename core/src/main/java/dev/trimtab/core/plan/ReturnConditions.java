@@ -488,8 +488,8 @@ final class ReturnConditions {
     }
 
     /**
-     * How long a failover to this CDN waits if it failed lately: a short fault is over before users follow a DNS change. The wait doubles
-     * with each relapse while the CDN flaps, up to one TTL.
+     * How long a failover to this CDN waits if it failed lately: a short fault is over before users follow a DNS change. Each relapse
+     * doubles the wait, up to one TTL, until the CDN has been usable for five minutes.
      */
     Duration failoverWait() {
         Duration wait = outageLongOver()

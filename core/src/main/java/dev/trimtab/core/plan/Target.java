@@ -255,9 +255,9 @@ record Target(Situation situation, RegionId region, CdnId cdn) {
         if (!edge() || !servesNothing()) {
             return false;
         }
-        // A verdict begins anew after a restart. So the remembered start counts, unless the edge has worked since.
-        boolean neverPassed = verdict().evidence().window().allFailed();
-        Instant since = neverPassed
+        // A verdict begins anew after a restart. So the remembered start counts, unless a recent probe has passed.
+        boolean nonePassed = verdict().evidence().window().allFailed();
+        Instant since = nonePassed
                 ? situation.targetStates().since(verdict())
                 : verdict().since();
         return situation.reached(since.plus(LONG_OUTAGE));

@@ -210,6 +210,10 @@ final class ChangeRules {
                 .map(TargetSpec::cdn)
                 .filter(cdn -> input.regionsLeaving(cdn).findAny().isPresent())
                 .toList();
+        // A demand may rise faster than a few names a minute can follow.
+        Optional<Instant> overloadedSince = input.move() == Move.REBALANCE
+                ? recentFailovers.overloadedSince().apply(input.name().name())
+                : Optional.empty();
         int most = 0;
         for (CdnId cdn : RecentFailovers.causes(input.move(), sources, one -> verdictsWhereLeft(input, one))) {
             // Users may always leave a sorry page.
@@ -219,9 +223,8 @@ final class ChangeRules {
             SequencedMap<SteeredName, Instant> left = recentFailovers.left().apply(input.move(), cdn);
             int leaving = left.size() + (left.containsKey(input.name().name()) ? 0 : 1);
             most = Math.max(most, leaving);
-            Optional<Instant> free = failingSince(input, cdn)
-                    .or(() -> overloadWaitsSince(input, sources))
-                    .map(since -> since.plus(RecentFailovers.WINDOW));
+            Optional<Instant> free =
+                    failingSince(input, cdn).or(() -> overloadedSince).map(since -> since.plus(RecentFailovers.WINDOW));
             boolean waited = free.filter(at -> !input.at().isBefore(at)).isPresent();
             if (leaving > limit && !waited) {
                 RecentFailovers.Spread spread = Optional.ofNullable(
@@ -242,19 +245,6 @@ final class ChangeRules {
         }
         return NAMES_AT_ONCE.allows("at most " + most + " names leave one CDN within "
                 + RecentFailovers.WINDOW.toSeconds() + " s, limit " + limit);
-    }
-
-    /**
-     * Since when a move off a CDN has waited that the measured demand overloads. All names share its capacity, and the demand may rise
-     * faster than a few names a minute can follow.
-     */
-    private static Optional<Instant> overloadWaitsSince(SafetyReview.Input input, List<CdnId> sources) {
-        return input.context()
-                .recentFailovers()
-                .heldSince()
-                .apply(input.name().name())
-                .filter(any -> input.move() == Move.REBALANCE
-                        && sources.stream().anyMatch(input.situation().limits()::overloadedByDemand));
     }
 
     private static Stream<Verdict> verdictsWhereLeft(SafetyReview.Input input, CdnId cdn) {

@@ -4,6 +4,7 @@ import dev.trimtab.core.health.Verdict;
 import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.SteeredName;
 import dev.trimtab.core.plan.Move;
+import dev.trimtab.core.plan.Situation;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -27,14 +28,14 @@ import java.util.stream.Stream;
  * @param left names that took share from a CDN within {@link #WINDOW}, with the time, the earliest first. Failovers and
  *     rebalancing count separately, so that new weights of some names delay no failover of others
  * @param changed the same for any reason, also in a return or for an operator
- * @param heldSince since when the rule {@code names-at-once} has held a name without a break
+ * @param overloadedSince since when the rule {@code names-at-once} keeps users of a name on a CDN with a measured overload
  * @param spread for how many names each CDN fails
  */
 public record RecentFailovers(
         int names,
         BiFunction<Move, CdnId, SequencedMap<SteeredName, Instant>> left,
         Function<CdnId, SequencedMap<SteeredName, Instant>> changed,
-        Function<SteeredName, Optional<Instant>> heldSince,
+        Function<SteeredName, Optional<Instant>> overloadedSince,
         Supplier<SortedMap<CdnId, Spread>> spread) {
     /** Names that left a CDN longer ago do not count. */
     public static final Duration WINDOW = Duration.ofMinutes(1);
@@ -71,9 +72,11 @@ public record RecentFailovers(
         return move == Move.ESCAPE && !faulty.isEmpty() ? faulty : List.copyOf(sources);
     }
 
-    /** Whether that rule holds a decision. */
-    public static boolean holds(Decision decision) {
-        return decision.heldBy().map(RuleResult::rule).equals(Optional.of(ChangeRules.NAMES_AT_ONCE.name()));
+    /** Whether that rule keeps users on a CDN with a measured overload. */
+    public static boolean holdsOverload(Decision decision, Supplier<Situation> situation) {
+        return decision.move() == Move.REBALANCE
+                && decision.heldBy().map(RuleResult::rule).equals(Optional.of(ChangeRules.NAMES_AT_ONCE.name()))
+                && decision.loses().stream().anyMatch(situation.get().limits()::measuredOverload);
     }
 
     /**

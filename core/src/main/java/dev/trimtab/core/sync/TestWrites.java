@@ -43,7 +43,7 @@ public final class TestWrites {
      */
     private static final Duration THROTTLED_MAX = Duration.ofMinutes(10);
 
-    /** Pause after a success at a lost provider, while a plan waits for the next ones. Otherwise longer pauses keep the alert steady. */
+    /** Pause after a success at a lost provider, only while a plan waits: it also lets a short recovery end the alert. */
     private static final Duration CONFIRM_AFTER = Duration.ofSeconds(5);
 
     private final LoopPorts ports;

@@ -14,16 +14,22 @@ import dev.trimtab.core.observe.Outcome;
 import dev.trimtab.core.plan.Move;
 import dev.trimtab.core.safety.RecentFailovers;
 import dev.trimtab.core.spec.Automation;
+import dev.trimtab.core.spec.CdnSpec;
 import dev.trimtab.core.spec.FailureClass;
 import dev.trimtab.core.spec.NameSpec;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /** Several names share the capacity of a CDN, and the rule {@code names-at-once} lets three of them move in a minute. */
 class SharedCapacityTest {
     private static final RegionId US = new RegionId("us");
+    private static final List<RegionId> EVERYWHERE = List.of(RegionId.DEFAULT);
+    private static final CdnSpec.Rates RATES =
+            new CdnSpec.Rates(Optional.of(6_000L), new TreeMap<>(), Optional.empty());
 
     @Test
     void all_names_fail_over_together_although_users_of_a_healthy_cdn_must_make_room() {
@@ -51,10 +57,9 @@ class SharedCapacityTest {
 
     @Test
     void all_names_relieve_a_cdn_after_a_minute_when_the_measured_demand_overloads_it() {
-        World world = new World().with(Specs.edge(B).maxShareBp(6_000));
-        start(world, 7, List.of(RegionId.DEFAULT), Duration.ofSeconds(130));
+        World world = sevenNamesWithMeasuredDemand();
 
-        world.signals = new LoadSignals(2, new TreeMap<>());
+        measure(world, 20_000);
         world.run(Duration.ofSeconds(50));
         assertThat(shares(world, RegionId.DEFAULT, B))
                 .as("the reading may be wrong")
@@ -66,12 +71,36 @@ class SharedCapacityTest {
 
     @Test
     void a_lower_capacity_moves_three_names_a_minute_because_it_may_be_a_typo() {
-        World world = new World();
-        start(world, 7, List.of(RegionId.DEFAULT), Duration.ofSeconds(130));
+        World world = sevenNamesWithMeasuredDemand();
 
-        world.with(Specs.edge(B).maxShareBp(600)).run(Duration.ofSeconds(65));
+        world.with(Specs.edge(B).rates(RATES).maxShareBp(600)).run(Duration.ofSeconds(65));
 
-        assertThat(shares(world, RegionId.DEFAULT, B)).containsExactly(600, 600, 600, 600, 600, 600, 5_000);
+        assertThat(shares(world, RegionId.DEFAULT, B)).containsExactly(570, 570, 570, 570, 570, 570, 5_000);
+    }
+
+    @Test
+    void the_wait_for_new_weights_does_not_count_for_an_overload() {
+        World world = sevenNamesWithMeasuredDemand();
+        world.withNames(
+                name -> name.targets(List.of(Specs.target(A, 55, EVERYWHERE), Specs.target(B, 45, EVERYWHERE))));
+        world.run(Duration.ofSeconds(70));
+
+        measure(world, 10_000_000);
+        world.run(Duration.ofSeconds(5));
+
+        assertThat(shares(world, RegionId.DEFAULT, B)).endsWith(5_000);
+    }
+
+    private static World sevenNamesWithMeasuredDemand() {
+        World world = new World().with(Specs.edge(B).rates(RATES));
+        measure(world, 10_000);
+        start(world, 7, EVERYWHERE, Duration.ofSeconds(130));
+        return world;
+    }
+
+    private static void measure(World world, double requestsPerSecond) {
+        world.signals =
+                new LoadSignals(1, new TreeMap<>(), new TreeMap<>(), new TreeMap<>(Map.of(B, requestsPerSecond)));
     }
 
     private static World afterOutageInEurope() {

@@ -236,7 +236,7 @@ public record FailureForecast(
                         NameCopy.state(name).satisfied(name.context().satisfiedSince()),
                         input(name, gates, others, now.plus(ROUND.multipliedBy(i))));
                 Reconciler.Result result = Reconciler.admit(candidate);
-                recentMoves.note(name.spec().name(), result.decision());
+                recentMoves.note(name.spec().name(), result.decision(), candidate.outcome()::situation);
                 name = after(name, result);
                 Set<CdnId> opened = new TreeSet<>(candidate.needed());
                 opened.retainAll(gates.keySet());

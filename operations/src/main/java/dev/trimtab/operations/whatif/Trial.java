@@ -50,7 +50,7 @@ public final class Trial {
         observed.forEach((id, real) -> names.computeIfAbsent(id, TrialName::new)
                 .next(real, round, answers, recent, events)
                 .ifPresent(view -> {
-                    recentMoves.note(id, view.decision());
+                    recentMoves.note(id, view.decision(), () -> view.situation(round));
                     views.put(id, view);
                 }));
         return events;
