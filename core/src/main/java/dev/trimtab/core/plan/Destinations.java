@@ -1,5 +1,6 @@
 package dev.trimtab.core.plan;
 
+import dev.trimtab.core.health.Evidence;
 import dev.trimtab.core.health.Verdict;
 import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.spec.CdnKind;
@@ -267,6 +268,15 @@ record Destinations(Situation situation, RegionId region, Planner.Refused refuse
         return slow ? Rank.SLOW_STANDBY : Rank.STANDBY;
     }
 
+    /** Whether it is DEGRADED only for an outage that has ended: every probe since has passed. */
+    private static boolean justRecovered(Target edge) {
+        Evidence evidence = edge.verdict().evidence();
+        return edge.usable()
+                && evidence.fresh().probes() > 0
+                && evidence.fresh().failed() == 0
+                && evidence.last().failed() == 0;
+    }
+
     private static Rank rankOfEdgeNotInUse(Target edge) {
         if (edge.weight() > 0 && edge.readyForMore() && edge.returns().waitsOnlyForSteps()) {
             return Rank.NEW_OR_UNDRAINED;
@@ -276,7 +286,11 @@ record Destinations(Situation situation, RegionId region, Planner.Refused refuse
         }
         boolean workedWhenLastSeen = edge.is(Verdict.State.UNKNOWN)
                 && (edge.returning() || !edge.remembered().afterFault());
-        return workedWhenLastSeen || edge.seenToWork() || edge.withoutErrors() || OriginErrors.explain(edge)
+        return workedWhenLastSeen
+                        || edge.seenToWork()
+                        || justRecovered(edge)
+                        || edge.withoutErrors()
+                        || OriginErrors.explain(edge)
                 ? Rank.WITHOUT_ERRORS
                 : Rank.DOUBTFUL;
     }

@@ -73,7 +73,7 @@ record Failovers(Situation situation, RegionId region, Planner.Refused refused) 
             return Optional.empty();
         }
         return targets()
-                .filter(edge -> edge.edge() && !edge.drained() && (!mostlyWorks(edge) || justFollowed(edge, origin)))
+                .filter(edge -> edge.edge() && !edge.drained() && !mostlyWorks(edge))
                 .flatMap(edge -> {
                     ProbeCounts last = edge.verdict().evidence().last();
                     return last.probes() > 0 && last.ratio() <= HALF
@@ -84,13 +84,6 @@ record Failovers(Situation situation, RegionId region, Planner.Refused refused) 
                 .flatMap(situation::pending)
                 .map(end ->
                         origin + " works again, but users wait" + PlanReasons.until(end) + " for an edge to follow");
-    }
-
-    /** Whether an edge recovered after its origin, and only lacks the verdict HEALTHY. Until then, the origin would rank before it. */
-    private static boolean justFollowed(Target edge, Target origin) {
-        return !edge.healthy()
-                && edge.verdict().evidence().last().failed() == 0
-                && edge.verdict().sameUseSince().isAfter(origin.verdict().sameUseSince());
     }
 
     /** Empty unless the edge began to fail during an outage of this origin, which has no users. */

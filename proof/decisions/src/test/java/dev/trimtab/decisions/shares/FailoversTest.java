@@ -678,4 +678,18 @@ class FailoversTest {
                 end 16m
                 """ + outages)).hasSizeLessThanOrEqualTo(5);
     }
+
+    @Test
+    void a_cdn_that_has_just_recovered_comes_before_the_origin_although_it_is_not_healthy_yet() {
+        assertThat(lastShares("""
+                settings default scheduled=true
+                edge a weight=70
+                edge b weight=30
+                origin o
+                1m fail a 100% *
+                8m fail a 0% *
+                8m45s fail b 100% *
+                end 10m
+                """)).containsOnlyKeys("a");
+    }
 }
