@@ -261,16 +261,15 @@ class FailoversTest {
     }
 
     @Test
-    void runs_of_errors_do_not_restart_the_wait_of_one_ttl() {
+    void runs_of_errors_do_not_restart_the_wait_of_a_failover() {
         assertThat(lastShares("""
-                settings default ttl=300
-                edge a weight=50
-                edge b weight=50
-                1m fail a 100% *
-                2m fail a 12% *
-                30m fail b 60% *
-                end 35m
-                """)).containsOnlyKeys("a");
+                edge a weight=60
+                edge b weight=40
+                1m fail b 100% *
+                2m fail b 12% *
+                30m fail a 45% *
+                end 34m
+                """)).containsOnlyKeys("b");
     }
 
     @Test
@@ -496,15 +495,14 @@ class FailoversTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "settings default scheduled=true;4m11s fail a 45% *;seed 88;end 5m40s",
-                "settings default ttl=120;4m fail a 100% *;5m30s restart;end 6m20s"
+                "settings default scheduled=true;2m fail b 0% *;4m11s fail a 45% *;seed 88;end 5m40s",
+                "6m fail b 0% *;8m fail a 100% *;8m20s restart;end 8m40s"
             })
-    void neither_lucky_probes_nor_a_restart_begin_the_wait_of_one_ttl_again(String events) {
+    void neither_lucky_probes_nor_a_restart_begin_the_wait_of_a_failover_again(String events) {
         assertThat(lastShares("""
                 edge a weight=60
                 edge b weight=40
                 1m fail b 100% *
-                2m fail b 0% *
                 """ + events.replace(';', '\n'))).containsOnlyKeys("b");
     }
 
