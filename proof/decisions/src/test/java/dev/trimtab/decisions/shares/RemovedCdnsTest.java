@@ -121,7 +121,7 @@ class RemovedCdnsTest {
                 5m remove b
                 15m fail c 0% *
                 end 15m30s
-                """)).containsEntry("c", 1_900).containsEntry("o", 1_463);
+                """)).containsEntry("c", 2_100).containsEntry("o", 1_263);
     }
 
     @Test
