@@ -268,8 +268,8 @@ record Destinations(Situation situation, RegionId region, Planner.Refused refuse
         return slow ? Rank.SLOW_STANDBY : Rank.STANDBY;
     }
 
-    /** Whether it is DEGRADED only for an outage that has ended: every probe since has passed. */
-    private static boolean justRecovered(Target edge) {
+    /** Whether its newest probes have all passed. It may still be DEGRADED for an outage that has ended. */
+    private static boolean passesNewestProbes(Target edge) {
         Evidence evidence = edge.verdict().evidence();
         return edge.usable()
                 && evidence.fresh().probes() > 0
@@ -288,7 +288,7 @@ record Destinations(Situation situation, RegionId region, Planner.Refused refuse
                 && (edge.returning() || !edge.remembered().afterFault());
         return workedWhenLastSeen
                         || edge.seenToWork()
-                        || justRecovered(edge)
+                        || passesNewestProbes(edge)
                         || edge.withoutErrors()
                         || OriginErrors.explain(edge)
                 ? Rank.WITHOUT_ERRORS
