@@ -47,7 +47,7 @@ final class OriginGateControl {
     private final SortedMap<SteeredName, SortedSet<CdnId>> needed = new TreeMap<>();
     /** When DNS may last have answered with each origin. A new leader assumes that it did until now. */
     private final Map<CdnId, Instant> lastAnswered = new HashMap<>();
-    /** Gates that only a removed name keeps open, once that is reported. */
+    /** Gates for which {@link #reportKeptOpen} has sent its event. */
     private final Set<CdnId> keptOpen = new HashSet<>();
 
     OriginGateControl(LoopPorts ports, NameStates states) {
@@ -209,7 +209,7 @@ final class OriginGateControl {
                 .findFirst();
     }
 
-    /** Otherwise nobody would know why a firewall stays open. */
+    /** Reports once which removed name keeps the gate open, and how to close it. */
     private void reportKeptOpen(CdnId cdn, OriginGate gate, SteeredName removed, Instant now) {
         if (keptOpen.add(cdn)) {
             report(

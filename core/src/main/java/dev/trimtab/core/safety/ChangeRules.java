@@ -210,7 +210,7 @@ final class ChangeRules {
                 .map(TargetSpec::cdn)
                 .filter(cdn -> input.regionsLeaving(cdn).findAny().isPresent())
                 .toList();
-        // A demand may rise faster than a few names a minute can follow.
+        // A measured overload limits the wait, because demand may rise faster than a few names a minute can relieve it.
         Optional<Instant> overloadedSince = input.move() == Move.REBALANCE
                 ? recentFailovers.overloadedSince().apply(input.name().name())
                 : Optional.empty();

@@ -58,7 +58,7 @@ public record RecentFailovers(
     }
 
     /**
-     * The CDNs for which that rule counts a move. In a failover from CDNs with a fault, users of the others only make room.
+     * The CDNs for which {@code names-at-once} counts a move. In a failover from faulty CDNs, users of the others only make room.
      *
      * @param sources the CDNs that lose users
      * @param verdicts on a CDN, in the regions where it loses them
@@ -72,7 +72,7 @@ public record RecentFailovers(
         return move == Move.ESCAPE && !faulty.isEmpty() ? faulty : List.copyOf(sources);
     }
 
-    /** Whether that rule keeps users on a CDN with a measured overload. */
+    /** Whether {@code names-at-once} keeps users on a CDN with a measured overload. */
     public static boolean holdsOverload(Decision decision, Supplier<Situation> situation) {
         return decision.move() == Move.REBALANCE
                 && decision.heldBy().map(RuleResult::rule).equals(Optional.of(ChangeRules.NAMES_AT_ONCE.name()))

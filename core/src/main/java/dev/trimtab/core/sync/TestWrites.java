@@ -43,7 +43,7 @@ public final class TestWrites {
      */
     private static final Duration THROTTLED_MAX = Duration.ofMinutes(10);
 
-    /** Pause after a success at a lost provider, only while a plan waits: it also lets a short recovery end the alert. */
+    /** Pause after a success at a lost provider while a plan waits. If it always applied, short recoveries would end the alert. */
     private static final Duration CONFIRM_AFTER = Duration.ofSeconds(5);
 
     private final LoopPorts ports;
@@ -125,7 +125,7 @@ public final class TestWrites {
         awaited.clear();
     }
 
-    /** Notes for the next round that an urgent plan is held, which may be for the test writes of these providers. */
+    /** Notes that a failover, drain or pin is held. In the next round, these providers confirm a recovery sooner. */
     public void await(Collection<ProviderId> providers) {
         awaited.addAll(providers);
     }
