@@ -27,6 +27,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BinaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -37,6 +38,8 @@ import java.util.stream.Stream;
  * a removed name uses it. Apart from that, a new leader closes all gates that no plan needs after a minute.
  */
 final class OriginGateControl {
+    private static final BinaryOperator<Duration> LONGER = BinaryOperator.maxBy(Comparator.naturalOrder());
+
     private final LoopPorts ports;
     private final NameStates states;
     /** By the token of the request: a late answer to "open" must not count for "close". */
@@ -47,6 +50,8 @@ final class OriginGateControl {
     private final SortedMap<SteeredName, SortedSet<CdnId>> needed = new TreeMap<>();
     /** When DNS may last have answered with each origin. A new leader assumes that it did until now. */
     private final Map<CdnId, Instant> lastAnswered = new HashMap<>();
+    /** The longest TTL of each origin's names since its gate was closed. Resolvers keep answers of an earlier configuration, too. */
+    private final Map<CdnId, Duration> longestTtl = new HashMap<>();
     /** Gates for which {@link #reportKeptOpen} has sent its event. */
     private final Set<CdnId> keptOpen = new HashSet<>();
 
@@ -127,13 +132,18 @@ final class OriginGateControl {
             if (!withoutUsers || removed.isPresent() || !lastAnswered.containsKey(cdn)) {
                 lastAnswered.put(cdn, now);
             }
+            if (closed) {
+                longestTtl.remove(cdn);
+            } else {
+                noteTtls(round.spec(), cdn, removed.isPresent());
+            }
             boolean wanted = needed.values().stream().anyMatch(origins -> origins.contains(cdn));
             OriginGate.Step step = gate.next(
                     new OriginGate.Observation(
                             wanted,
                             carries,
                             withoutUsers,
-                            removed.isPresent() || (!closed && mayBeCached(round, cdn)),
+                            mayBeCached(cdn, now),
                             opened -> proven(round, cdn, opened),
                             proofMax(round, cdn),
                             Optional.ofNullable(answers.remove(gate.token()))),
@@ -173,11 +183,20 @@ final class OriginGateControl {
         return round.names().values().stream().anyMatch(seen -> seen.uses(cdn));
     }
 
-    /** Whether resolvers may still answer with the origin, by the longest TTL of its names. */
-    private boolean mayBeCached(RoundView round, CdnId cdn) {
-        Instant last = lastAnswered.getOrDefault(cdn, round.at());
-        return round.spec().names().values().stream()
-                .anyMatch(name -> name.target(cdn).isPresent() && !ClockSkewGuard.passed(last, name.ttl(), round.at()));
+    /** The TTL of a removed name is not stored, so it counts as {@link OriginGate#IDLE_MAX} at least. */
+    private void noteTtls(Spec spec, CdnId cdn, boolean usedByRemovedName) {
+        spec.names().values().stream()
+                .filter(name -> name.target(cdn).isPresent())
+                .forEach(name -> longestTtl.merge(cdn, name.ttl(), LONGER));
+        if (usedByRemovedName) {
+            longestTtl.merge(cdn, OriginGate.IDLE_MAX, LONGER);
+        }
+    }
+
+    /** Whether resolvers may still answer with the origin. */
+    private boolean mayBeCached(CdnId cdn, Instant now) {
+        Duration ttl = longestTtl.get(cdn);
+        return ttl != null && !ClockSkewGuard.passed(lastAnswered.getOrDefault(cdn, now), ttl, now);
     }
 
     /**

@@ -60,7 +60,7 @@ public sealed interface OriginGate {
      * @param wanted whether the plan of any name needs it
      * @param carries whether any name gives it share
      * @param withoutUsers whether it has no share, and it is certain that no records send users there
-     * @param cached whether resolvers may still answer with it, from their caches or from the records of a removed name
+     * @param cached whether resolvers may still answer with it
      * @param provenSince whether probes from outside reach the origin that were started after a given time
      * @param proofMax how long that may take
      * @param answer the answer to the last request, reported once
@@ -247,7 +247,8 @@ public sealed interface OriginGate {
 
         @Override
         public String sentence() {
-            return refusal.map(last -> "the gate did not open: " + last.reason() + "; it will be closed")
+            return refusal.map(last ->
+                            "the gate did not open: " + last.reason() + "; it will be closed once no users may need it")
                     .orElse("the gate is closing");
         }
     }

@@ -416,8 +416,44 @@ class GateTest {
                 .hasSize(1);
 
         world.stored.remove(World.WWW);
-        world.run(OriginGate.IDLE_MAX.plusMinutes(1));
+        world.run(OriginGate.IDLE_MAX.minusMinutes(1));
+        assertThat(world.gate.isOpen()).isTrue();
+        world.run(Duration.ofMinutes(3));
         assertThat(world.gate.isOpen()).isFalse();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void a_gate_stays_open_for_a_ttl_that_is_no_longer_configured(boolean retired) {
+        World world = gated().withNames(name -> name.ttl(Duration.ofMinutes(30)));
+        pinToOrigin(world);
+        if (retired) {
+            world.configure(new TreeMap<>());
+            world.run(Duration.ofSeconds(10));
+            world.stored.remove(World.WWW);
+        } else {
+            world.withNames(name -> name.ttl(Duration.ofSeconds(30)));
+            world.interventions().end("p1", world.now);
+        }
+
+        world.run(Duration.ofMinutes(29));
+        assertThat(world.gate.isOpen()).isTrue();
+        world.run(Duration.ofMinutes(6));
+        assertThat(world.gate.isOpen()).isFalse();
+    }
+
+    @Test
+    void nobody_is_advised_to_close_a_gate_that_other_names_need() {
+        World world = gated();
+        pinToOrigin(world);
+        world.stored.put(SteeredName.of("old.steer.example.com"), world.stored.get(World.WWW));
+
+        world.run(Duration.ofMinutes(3));
+        assertThat(world.events).extracting(Event::sentence).noneMatch(text -> text.contains("close it by hand"));
+
+        world.interventions().end("p1", world.now);
+        world.run(Duration.ofMinutes(3));
+        assertThat(world.events).extracting(Event::sentence).anyMatch(text -> text.contains("close it by hand"));
     }
 
     @Test

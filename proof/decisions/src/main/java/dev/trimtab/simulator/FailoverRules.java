@@ -33,7 +33,7 @@ import java.util.function.Consumer;
  * most one minute.
  */
 final class FailoverRules {
-    /** A target that users left within this time must be healthy for one TTL before they return. */
+    /** A target that users left within this time may have to be healthy for up to one TTL before they return. */
     private static final Duration JUST_LEFT = Duration.ofMinutes(5);
 
     /** Tolerance beyond the permitted delays: two rounds and the delivery of a report. */
