@@ -8,6 +8,7 @@ import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.name.Shares;
 import dev.trimtab.core.observe.LoadSignals;
+import dev.trimtab.core.spec.Automation;
 import dev.trimtab.core.spec.CdnSpec;
 import dev.trimtab.core.spec.FailbackSpec;
 import dev.trimtab.core.spec.NameSpec;
@@ -552,6 +553,11 @@ public record Situation(
         return interventions.freezeOf(name.name(), scope).isPresent();
     }
 
+    /** Whether the name has this mode, and no freeze stops all of its automatic moves. */
+    boolean unfrozenIn(Automation mode) {
+        return name.automation() == mode && !frozen(Intervention.Freeze.Scope.EVERYTHING);
+    }
+
     /** Whether a provider holds one answer at a time, so that all users of a region move or none. */
     public boolean oneAnswer() {
         return division.oneAnswer();
@@ -582,7 +588,7 @@ public record Situation(
 
     /**
      * Whether planning would move nothing, as in an earlier situation. That holds while users are on targets without errors, the
-     * others fail or are drained, and only the numbers of probes have changed.
+     * others fail or are drained, and only numbers have changed that decide nothing.
      */
     @SuppressWarnings("ReferenceEquality") // an equal but different configuration only costs one more plan
     public boolean decidesLike(Situation before) {
@@ -597,8 +603,7 @@ public record Situation(
                 && targetStates.equals(before.targetStates)
                 && gates.equals(before.gates)
                 && before.allTargets().stream()
-                        .allMatch(target -> target.numbersDecideNothing()
-                                && target.verdict().sameConclusion(verdict(target.region(), target.cdn())))
+                        .allMatch(target -> target.decidesLike(verdict(target.region(), target.cdn())))
                 && reached(before.now())
                 && !reached(before.decidedUntil());
     }

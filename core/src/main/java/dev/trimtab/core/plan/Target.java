@@ -548,9 +548,19 @@ record Target(Situation situation, RegionId region, CdnId cdn) {
                         .isEmpty();
     }
 
-    /** The numbers of probes decide only about targets that have users and fail, or that users may return to. */
-    boolean numbersDecideNothing() {
-        return (leaving() || sorryPage()) ? heldBp() == 0 : in() && healthy() && !TargetComparison.hasErrors(verdict());
+    /**
+     * Whether a later verdict would lead to the same decision. Numbers do not matter for a target that fails, or is drained, and has no users.
+     * At a healthy one, a few failed probes may hold a move, so their number must be the same.
+     */
+    boolean decidesLike(Verdict later) {
+        boolean numbersDecideNothing = (leaving() || sorryPage())
+                ? heldBp() == 0
+                : in()
+                        && healthy()
+                        && !TargetComparison.hasErrors(verdict())
+                        && verdict().evidence().window().failed()
+                                == later.evidence().window().failed();
+        return numbersDecideNothing && verdict().sameConclusion(later);
     }
 
     /** Whether users returned so recently that another failure is a relapse. */

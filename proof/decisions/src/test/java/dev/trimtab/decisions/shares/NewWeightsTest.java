@@ -166,4 +166,19 @@ class NewWeightsTest {
                 end 28m
                 """)).hasSize(1);
     }
+
+    @Test
+    void errors_that_have_ended_do_not_hold_a_new_weight_during_an_outage() {
+        assertThat(lastShares("""
+                edge a weight=40
+                edge b weight=30
+                edge c weight=30
+                1m fail a 100% *
+                10m fail c 10% *
+                10m50s fail c 0% *
+                12m weight b 0
+                seed 3
+                end 20m
+                """)).containsOnlyKeys("c");
+    }
 }
