@@ -1,6 +1,5 @@
 package dev.trimtab.core.plan;
 
-import dev.trimtab.core.intervention.Intervention;
 import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.name.Shares;
 import dev.trimtab.core.plan.Departures.Departure;
@@ -21,10 +20,16 @@ import java.util.stream.Collectors;
 /**
  * How many users of the {@link Departures} move with the next write: all who find room. If a limit stops some, they follow in few parts.
  *
+ * @param movesOthers whether a drain may move other users to make room; the same for the exchange at a {@link FullOrigin}
  * @param notes told what limits or delays the moves
  */
 record DepartureSteps(
-        Why why, Situation situation, CapacityLimits limits, Goals goals, BiConsumer<RegionId, String> notes) {
+        Why why,
+        boolean movesOthers,
+        Situation situation,
+        CapacityLimits limits,
+        Goals goals,
+        BiConsumer<RegionId, String> notes) {
     /** A part of this size waits only for {@link #LARGE_AFTER}. */
     private static final int LARGE_BP = 2_000;
 
@@ -67,7 +72,7 @@ record DepartureSteps(
 
     /** The held CDNs that would get users to make room for a failover. Empty while some of its users can move without that. */
     private List<Target> neededForRoom(List<Target> held, List<Departure> asked, Refused refused) {
-        DepartureSteps trial = new DepartureSteps(why, situation, limits, goals, (region, text) -> {});
+        DepartureSteps trial = new DepartureSteps(why, movesOthers, situation, limits, goals, (region, text) -> {});
         Optional<Proposal> without = trial.nextPart(asked, refused, held);
         if (without.filter(Proposal::movesNow).isPresent()) {
             return List.of();
@@ -137,17 +142,11 @@ record DepartureSteps(
             case FAILOVER -> {
                 List<Users> left = new ScarceRoom(situation, allocation).failOver(leaving, others);
                 // This exchange changes with every reading of a cache, so an operator could not approve it in time.
-                yield automatic() ? new FullOrigin(situation, refused, notes).makeRoom(allocation, left) : left;
+                yield movesOthers ? new FullOrigin(situation, refused, notes).makeRoom(allocation, left) : left;
             }
-            case OPERATOR -> new ScarceRoom(situation, allocation).drain(leaving, others, automatic());
+            case OPERATOR -> new ScarceRoom(situation, allocation).drain(leaving, others, movesOthers);
             default -> allocation.move(leaving);
         };
-    }
-
-    /** Whether automation writes its moves without an operator. */
-    private boolean automatic() {
-        return situation.name().automation() == Automation.AUTO
-                && !situation.frozen(Intervention.Freeze.Scope.EVERYTHING);
     }
 
     /** Whether all who leave in its region may go there. Otherwise they would pass their guard by way of a full target. */
@@ -188,7 +187,7 @@ record DepartureSteps(
                 .filter(users -> !sources.contains(users.source()))
                 // A failover that waits for an operator takes no room from a drain.
                 .filter(users ->
-                        why != Why.OPERATOR || automatic() || users.source().drained())
+                        why != Why.OPERATOR || movesOthers || users.source().drained())
                 .map(users -> users.remainingIn(base))
                 .toList();
         Allocation later = new Allocation(situation, limits.andRulesOnShares(), base);

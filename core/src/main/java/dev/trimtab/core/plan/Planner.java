@@ -4,6 +4,7 @@ import dev.trimtab.core.intervention.Intervention;
 import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.name.Shares;
+import dev.trimtab.core.spec.Automation;
 import dev.trimtab.core.spec.SafetyRuleSpec;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -238,7 +239,19 @@ public final class Planner {
         Optional<Proposal> moves = removed.haveUsers()
                 ? removed.leave(goals.base(refused))
                 : new Rebalancing(situation, limits, goals, this::note).propose(refused);
-        return moves.or(() -> split.flatMap(pinned -> pinned.end(refused, this::note)));
+        return moves.or(() -> split.flatMap(pinned -> pinned.end(refused, this::note)))
+                .or(() -> roomForDrains(refused));
+    }
+
+    /** In mode recommend, a drain moves only its own users. If others must make room for them, an operator approves that as a rebalancing. */
+    private Optional<Proposal> roomForDrains(Refused refused) {
+        if (!situation.unfrozenIn(Automation.RECOMMEND) || removed.haveUsers() || split.isPresent()) {
+            return Optional.empty();
+        }
+        return leave(Why.OPERATOR, refused, /* movesOthers= */ true)
+                .filter(moves -> situation.allTargets().stream()
+                        .anyMatch(from -> !from.drained() && from.shareIn(moves.plan()) < from.heldBp()))
+                .map(moves -> new Proposal(Why.REBALANCE, moves.base(), moves.plan(), false, moves.paused()));
     }
 
     private Optional<Proposal> ofRemovedRegions(Why why, Refused refused) {
@@ -299,6 +312,10 @@ public final class Planner {
     // ---- users who leave a target
 
     private Optional<Proposal> leave(Why why, Refused refused) {
+        return leave(why, refused, situation.unfrozenIn(Automation.AUTO));
+    }
+
+    private Optional<Proposal> leave(Why why, Refused refused, boolean movesOthers) {
         List<Departures.Departure> leaving = new ArrayList<>();
         for (Departures.Departure departure : Departures.of(why, situation, refused)) {
             departure.stays().ifPresent(text -> note(departure.users().region(), text));
@@ -306,7 +323,7 @@ public final class Planner {
         }
         return leaving.isEmpty()
                 ? Optional.empty()
-                : new DepartureSteps(why, situation, limits, goals, this::note).propose(leaving, refused);
+                : new DepartureSteps(why, movesOthers, situation, limits, goals, this::note).propose(leaving, refused);
     }
 
     private Optional<Proposal> operators(Refused refused) {

@@ -1,6 +1,7 @@
 package dev.trimtab.decisions.shares;
 
 import static dev.trimtab.decisions.shares.Runs.lastShares;
+import static dev.trimtab.decisions.shares.Runs.lastSharesIn;
 import static dev.trimtab.decisions.shares.Runs.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -315,5 +316,19 @@ class ApprovalsTest {
                 20m approve
                 end 21m
                 """)).containsEntry("s", 9_900);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3m approve, 10000", "'', 6000"})
+    void other_users_make_room_for_a_drain_only_with_an_approval(String approval, int share) {
+        assertThat(lastSharesIn("de", """
+                region de 50%%
+                edge a weight=50
+                edge b weight=50 capacity=55%%
+                10s automation recommend
+                1m drain d a de until 1h
+                %s
+                end 5m
+                """.formatted(approval))).containsEntry("b", share);
     }
 }
