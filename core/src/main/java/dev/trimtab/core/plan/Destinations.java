@@ -182,15 +182,19 @@ record Destinations(Situation situation, RegionId region, Planner.Refused refuse
 
     /**
      * Whether an edge whose probes pass is far better than a target that is slow, down in one network, or has errors by its signal.
-     * With one answer, only the signal counts: otherwise the weights would soon move all users a second time.
+     * With one answer, the weights would soon move all users a second time. So only latency counts there, if all users fit, and it has
+     * lasted so long that the slow CDN needs a hold-down.
      */
     private boolean servesFarBetter(Target edge, Target other) {
-        boolean farBetterByProbes =
-                (other.verdict().slowOnly() && TargetComparison.gains(other.verdict(), edge.verdict()))
+        boolean farFaster = other.verdict().slowOnly() && TargetComparison.gains(other.verdict(), edge.verdict());
+        boolean farBetterByProbes = situation.oneAnswer()
+                ? farFaster
+                        && situation.reached(other.verdict().since().plus(ReturnConditions.WORSE_AFTER))
+                        && situation.limits().roomForAll(edge, CapacityLimits.Use.NORMAL)
+                : farFaster
                         || (TargetComparison.failsFarMore(other.verdict(), edge.verdict())
                                 && other.downIn().isPresent());
-        return ((farBetterByProbes && SignalGate.errors(edge).isEmpty() && !situation.oneAnswer())
-                        || SignalGate.failsFarMore(other, edge))
+        return ((farBetterByProbes && SignalGate.errors(edge).isEmpty()) || SignalGate.failsFarMore(other, edge))
                 && staysUsable(edge)
                 && (edge.in() || edge.reducedForLatency())
                 && !edge.showsErrors()
@@ -199,19 +203,21 @@ record Destinations(Situation situation, RegionId region, Planner.Refused refuse
 
     /**
      * Whether an edge that is not in use comes before a standby with errors or latency. Otherwise a partial move would take the users there
-     * right after their arrival. Latency alone sends none to an edge that failed.
+     * right after their arrival. They must move anyway, so errors need less proof than for that move. Latency alone sends none to an edge
+     * that failed.
      */
     private static boolean betterThanDegradedStandby(Target edge, Target standby) {
         if (!standby.standby() || !standby.is(Verdict.State.DEGRADED) || edge.in()) {
             return false;
         }
         boolean better = standby.failsPartly()
-                ? TargetComparison.likelyGain(standby.verdict(), edge.verdict())
-                : !edge.remembered().afterFault() && TargetComparison.gains(standby.verdict(), edge.verdict());
-        return better
-                && staysUsable(edge)
-                && edge.readyForMore()
-                && edge.returns().mayRelieve(standby);
+                ? edge.returns().tooEarlyFor(standby).isEmpty()
+                        && (TargetComparison.likelyGain(standby.verdict(), edge.verdict())
+                                || TargetComparison.lessReliable(standby.verdict(), edge.verdict()))
+                : !edge.remembered().afterFault()
+                        && TargetComparison.gains(standby.verdict(), edge.verdict())
+                        && edge.returns().mayRelieve(standby);
+        return better && staysUsable(edge) && edge.readyForMore();
     }
 
     /** Whether an origin comes before an edge with reported errors. The origin may cause them, so they must be many, and no other healthy CDN may report many. */
@@ -279,7 +285,9 @@ record Destinations(Situation situation, RegionId region, Planner.Refused refuse
 
     private static Rank rankOfEdgeNotInUse(Target edge) {
         if (edge.weight() > 0 && edge.readyForMore() && edge.returns().waitsOnlyForSteps()) {
-            return Rank.NEW_OR_UNDRAINED;
+            // With one answer, no destination has users yet. So the weights choose now, instead of moving everybody
+            // again.
+            return edge.situation().oneAnswer() ? Rank.IN_USE : Rank.NEW_OR_UNDRAINED;
         }
         if (edge.healthy()) {
             return edge.rested() ? Rank.RESTED : Rank.RECOVERED;

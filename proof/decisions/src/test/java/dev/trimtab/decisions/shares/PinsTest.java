@@ -486,4 +486,17 @@ class PinsTest {
         assertThat(lastShares(text + "end 45m")).containsEntry("a", 5_000);
         assertThat(lastShares(text + "end 52m")).containsEntry("a", 6_000);
     }
+
+    @Test
+    void with_one_answer_users_move_once_when_a_pin_to_a_dead_cdn_ends() {
+        assertThat(allShares("""
+                edge a weight=40
+                edge b weight=40
+                edge c weight=20
+                provider dns1 rfc2136
+                1m pin p * b=100 until 5m
+                3m fail b 100% *
+                end 8m
+                """)).containsExactly(Map.of("a", 10_000), Map.of("b", 10_000), Map.of("a", 10_000));
+    }
 }

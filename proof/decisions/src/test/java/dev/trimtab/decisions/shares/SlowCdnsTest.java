@@ -811,4 +811,17 @@ class SlowCdnsTest {
                 end 17m
                 """)).isEqualTo(Map.of("a", 1_100, "b", 5_000, "o", 3_900));
     }
+
+    @Test
+    void with_one_answer_a_failover_avoids_a_far_slower_cdn() {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=30
+                edge c weight=20
+                provider dns1 rfc2136
+                1m slow b 1000% *
+                10m fail a 100% *
+                end 50m
+                """)).isEqualTo(Map.of("c", 10_000));
+    }
 }

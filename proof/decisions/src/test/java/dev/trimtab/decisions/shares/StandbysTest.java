@@ -440,4 +440,18 @@ class StandbysTest {
                 """ + events.replace(';', '\n')).containsKey("a"))
                 .isEqualTo(returns);
     }
+
+    @Test
+    void a_recovered_cdn_comes_before_a_standby_whose_errors_just_miss_the_proof_of_a_gain() {
+        assertThat(lastShares("""
+                edge a weight=50
+                edge b weight=50
+                edge c
+                1m fail b 100% *
+                2m fail b 0% *
+                3m fail c 15% *
+                15m fail a 100% *
+                end 16m
+                """)).isEqualTo(Map.of("b", 10_000));
+    }
 }
