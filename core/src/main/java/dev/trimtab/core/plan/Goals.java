@@ -1,5 +1,6 @@
 package dev.trimtab.core.plan;
 
+import dev.trimtab.core.health.ProbeCounts;
 import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.plan.Planner.Refused;
@@ -215,7 +216,8 @@ final class Goals {
                 .or(to.returns()::localOutage)
                 .or(() -> NewOutage.missingProof(to))
                 .or(() -> leftElsewhereForSameErrors(to))
-                .or(() -> errorsSinceStart(to));
+                .or(() -> errorsSinceStart(to))
+                .or(() -> errorsDuringPause(to));
         if (waits.isPresent()) {
             return new Cap(0, waits);
         }
@@ -252,6 +254,20 @@ final class Goals {
                         .plus(situation.name().detect().window()))
                 .map(end -> "it has errors (" + to.verdict().evidence().present()
                         + " probes failed), and needs more probes" + PlanReasons.until(end));
+    }
+
+    /** Keeps well served users from a CDN with failed probes until the pause after the last change ends. That change may have avoided it. */
+    private Optional<String> errorsDuringPause(Target to) {
+        ProbeCounts present = to.verdict().evidence().present();
+        Predicate<Target> wellServed = from -> from.availableEdge()
+                && !from.standsIn()
+                && from.verdict().evidence().present().failed() == 0;
+        if (present.failed() == 0 || !anyAway(to) || to.heldBp() < to.configuredBp()) {
+            return Optional.empty();
+        }
+        return steps.pauseWhileDisplaced()
+                .filter(any -> to.others().filter(this::aboveGoal).allMatch(wellServed))
+                .map(pause -> present + " probes failed there, and " + pause);
     }
 
     /** Holds a CDN with errors that users have left in another region. Its verdict here may only lag behind. */

@@ -690,4 +690,17 @@ class FailoversTest {
                 end 10m
                 """)).containsOnlyKeys("a");
     }
+
+    @Test
+    void the_weights_do_not_send_users_to_the_errors_that_a_failover_has_just_avoided() {
+        assertThat(lastShares("""
+                edge a weight=30
+                edge b weight=30
+                edge c weight=40
+                1m fail a 10% *
+                1m fail b 30% *
+                seed 3
+                end 7m
+                """)).isEqualTo(Map.of("a", 3_000, "c", 7_000));
+    }
 }
