@@ -28,7 +28,7 @@ public enum Sentence {
     LAST_ONES(", the last ones until {until}"),
     ERRORS_CACHED("{users} may still get errors: {fault}, and the resolvers of {vantages} still answer it"),
     ESTIMATE("{about} {part} of the users of {names}"),
-    SORRY_PAGE("{users} get the sorry page of {cdn} (outage since {since})"),
+    SORRY_PAGE("{users} get the sorry page of {cdn} (outage since {since}){growth}"),
     OTHER_CONTENT(
             "{users} get a page that the probe rejects since {since}, and {blocker}: check the page and the probe"),
     REQUESTS("{cdn} {fails} about {part} of {its} requests for {names}{cause}"),

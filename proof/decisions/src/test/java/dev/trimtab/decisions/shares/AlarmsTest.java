@@ -816,4 +816,14 @@ class AlarmsTest {
                 end 20m
                 """)).containsOnlyOnce("type=lever_lost");
     }
+
+    @Test
+    void an_alarm_says_how_many_users_will_get_the_sorry_page() {
+        assertThat(alarms("""
+                edge a weight=100
+                static s
+                1m pin p * a=1,s=99 until 30m
+                end 2m
+                """)).contains("and 99 % from 10:01:30 UTC on");
+    }
 }
