@@ -11,6 +11,7 @@ import dev.trimtab.core.port.LoopPorts;
 import dev.trimtab.core.port.PlanStore;
 import dev.trimtab.core.spec.CdnSpec;
 import dev.trimtab.core.spec.DetectSpec;
+import dev.trimtab.core.spec.NameSpec;
 import dev.trimtab.core.spec.Spec;
 import dev.trimtab.core.status.NameView;
 import dev.trimtab.core.status.RoundView;
@@ -27,7 +28,6 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.BinaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -38,8 +38,6 @@ import java.util.stream.Stream;
  * a removed name uses it. Apart from that, a new leader closes all gates that no plan needs after a minute.
  */
 final class OriginGateControl {
-    private static final BinaryOperator<Duration> LONGER = BinaryOperator.maxBy(Comparator.naturalOrder());
-
     private final LoopPorts ports;
     private final NameStates states;
     /** By the token of the request: a late answer to "open" must not count for "close". */
@@ -185,12 +183,13 @@ final class OriginGateControl {
 
     /** The TTL of a removed name is not stored, so it counts as {@link OriginGate#IDLE_MAX} at least. */
     private void noteTtls(Spec spec, CdnId cdn, boolean usedByRemovedName) {
-        spec.names().values().stream()
+        Stream<Duration> configured = spec.names().values().stream()
                 .filter(name -> name.target(cdn).isPresent())
-                .forEach(name -> longestTtl.merge(cdn, name.ttl(), LONGER));
-        if (usedByRemovedName) {
-            longestTtl.merge(cdn, OriginGate.IDLE_MAX, LONGER);
-        }
+                .map(NameSpec::ttl);
+        Duration removed = usedByRemovedName ? OriginGate.IDLE_MAX : Duration.ZERO;
+        Stream.concat(configured, Stream.of(removed, longestTtl.getOrDefault(cdn, Duration.ZERO)))
+                .max(Comparator.naturalOrder())
+                .ifPresent(ttl -> longestTtl.put(cdn, ttl));
     }
 
     /** Whether resolvers may still answer with the origin. */
