@@ -20,7 +20,8 @@ import java.util.stream.Collectors;
 /**
  * How many users of the {@link Departures} move with the next write: all who find room. If a limit stops some, they follow in few parts.
  *
- * @param movesOthers whether a drain may move other users to make room; the same for the exchange at a {@link FullOrigin}
+ * @param movesOthers whether other users may move without an operator: to make room for a drain or at a {@link FullOrigin}, or in a
+ *     failover, for which a drain then leaves room
  * @param notes told what limits or delays the moves
  */
 record DepartureSteps(

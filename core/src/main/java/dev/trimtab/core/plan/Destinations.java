@@ -182,8 +182,8 @@ record Destinations(Situation situation, RegionId region, Planner.Refused refuse
 
     /**
      * Whether an edge whose probes pass is far better than a target that is slow, down in one network, or has errors by its signal.
-     * With one answer, the weights would soon move all users a second time. So only latency counts there, if all users fit, and it has
-     * lasted so long that the slow CDN needs a hold-down.
+     * With one answer, the weights would soon move all users a second time. So an outage in one network does not count there. Latency
+     * does if all users fit, and it has lasted so long that the slow CDN needs a hold-down.
      */
     private boolean servesFarBetter(Target edge, Target other) {
         boolean farFaster = other.verdict().slowOnly() && TargetComparison.gains(other.verdict(), edge.verdict());
@@ -285,8 +285,7 @@ record Destinations(Situation situation, RegionId region, Planner.Refused refuse
 
     private static Rank rankOfEdgeNotInUse(Target edge) {
         if (edge.weight() > 0 && edge.readyForMore() && edge.returns().waitsOnlyForSteps()) {
-            // With one answer, no destination has users yet. So the weights choose now, instead of moving everybody
-            // again.
+            // With one answer, no destination has users yet. The weights choose now, so users move only once.
             return edge.situation().oneAnswer() ? Rank.IN_USE : Rank.NEW_OR_UNDRAINED;
         }
         if (edge.healthy()) {
