@@ -418,7 +418,7 @@ class GateTest {
         world.stored.remove(World.WWW);
         world.run(OriginGate.IDLE_MAX.minusMinutes(1));
         assertThat(world.gate.isOpen()).isTrue();
-        world.run(Duration.ofMinutes(3));
+        world.run(Duration.ofMinutes(2));
         assertThat(world.gate.isOpen()).isFalse();
     }
 

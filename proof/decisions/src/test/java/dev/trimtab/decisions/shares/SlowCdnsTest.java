@@ -824,4 +824,18 @@ class SlowCdnsTest {
                 end 50m
                 """)).isEqualTo(Map.of("c", 10_000));
     }
+
+    @Test
+    void with_one_answer_a_short_slowdown_does_not_move_users_twice() {
+        assertThat(allShares("""
+                edge a weight=60
+                edge b weight=30
+                edge c weight=10
+                provider dns1 rfc2136
+                1m slow b 500% *
+                5m fail a 100% *
+                6m slow b 100% *
+                end 8m
+                """)).containsExactly(Map.of("a", 10_000), Map.of("b", 10_000));
+    }
 }
