@@ -256,7 +256,10 @@ final class Goals {
                         + " probes failed), and needs more probes" + PlanReasons.until(end));
     }
 
-    /** Keeps well served users from a CDN with failed probes until the pause after the last change ends. That change may have avoided it. */
+    /**
+     * Holds a CDN that has its configured share and failed probes, until the pause after the last change ends. That change may have
+     * avoided it. Only users of healthy CDNs without failed probes wait.
+     */
     private Optional<String> errorsDuringPause(Target to) {
         ProbeCounts present = to.verdict().evidence().present();
         Predicate<Target> wellServed = from -> from.availableEdge()
