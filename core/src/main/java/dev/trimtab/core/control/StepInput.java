@@ -97,7 +97,7 @@ public record StepInput(
                         WaitingPlan.lastChange(memory),
                         memory.targetStates(),
                         division,
-                        context.signals(),
+                        context.signals().concerning(name),
                         gates,
                         new StepClock(now))
                 .withPresentStates()

@@ -7,6 +7,7 @@ import dev.trimtab.core.name.Shares;
 import dev.trimtab.core.spec.CdnKind;
 import dev.trimtab.core.spec.CdnSpec;
 import dev.trimtab.core.spec.Measure;
+import dev.trimtab.core.spec.NameSpec;
 import dev.trimtab.core.spec.SignalSpec;
 import java.util.Collection;
 import java.util.EnumMap;
@@ -116,6 +117,25 @@ public record LoadSignals(
         }
         return new Reading.Unknown("its query gives " + value + ", expected "
                 + (measure.ratio() ? "a ratio from 0 to 1" : "requests a second"));
+    }
+
+    /** Without the signals of CDNs that a name does not use. */
+    public LoadSignals concerning(NameSpec name) {
+        if (hitRatio.isEmpty() && originRps.isEmpty() && totalRps.isEmpty() && readings.isEmpty()) {
+            return this;
+        }
+        return new LoadSignals(
+                demand,
+                ofTargets(name, hitRatio),
+                ofTargets(name, originRps),
+                ofTargets(name, totalRps),
+                ofTargets(name, readings));
+    }
+
+    private static <T> SortedMap<CdnId, T> ofTargets(NameSpec name, SortedMap<CdnId, T> all) {
+        TreeMap<CdnId, T> own = new TreeMap<>(all);
+        own.keySet().removeIf(cdn -> name.target(cdn).isEmpty());
+        return own;
     }
 
     public CdnReadings of(CdnId cdn) {

@@ -42,7 +42,7 @@ import java.util.stream.Stream;
  * @param changed the last change of the published plan; empty if it is unknown
  * @param targetStates what is remembered of each CDN
  * @param division what every provider of the name supports
- * @param signals present load
+ * @param signals present load of its targets
  * @param gates gates of origins; an origin without an entry is open
  * @param clock shared by all copies
  */

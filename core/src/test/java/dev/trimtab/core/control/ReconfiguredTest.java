@@ -14,6 +14,7 @@ import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.HostName;
 import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.name.Shares;
+import dev.trimtab.core.observe.LoadSignals;
 import dev.trimtab.core.observe.Outcome;
 import dev.trimtab.core.spec.Answer;
 import dev.trimtab.core.spec.Automation;
@@ -241,5 +242,17 @@ class ReconfiguredTest {
     private static TargetSpec target(CdnId cdn, String host, int weight) {
         return new TargetSpec(
                 cdn, new Answer.Cname(new HostName(host)), new TreeMap<>(Map.of(RegionId.DEFAULT, weight)), "");
+    }
+
+    @Test
+    void a_signal_of_a_cdn_that_the_name_does_not_use_delays_no_new_weight() {
+        world.signals = new LoadSignals(1, new TreeMap<>(Map.of(C, 0.9)));
+        world.run(Duration.ofMinutes(10));
+
+        for (int weight : List.of(60, 70)) {
+            targets(target(A, "edge-a.example.net", weight), target(B, "edge-b.example.net", 100 - weight));
+            world.run(Duration.ofSeconds(10));
+            assertThat(world.published().of(A)).isEqualTo(100 * weight);
+        }
     }
 }
