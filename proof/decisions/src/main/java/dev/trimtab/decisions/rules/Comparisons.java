@@ -5,6 +5,7 @@ import dev.trimtab.decisions.cases.CaseText;
 import dev.trimtab.decisions.cases.Cdn;
 import dev.trimtab.decisions.cases.Settings;
 import dev.trimtab.decisions.run.CaseEvent;
+import dev.trimtab.decisions.run.EngineRun;
 import dev.trimtab.decisions.run.Trace;
 import dev.trimtab.simulator.SeededRandom;
 import java.util.ArrayList;
@@ -31,8 +32,8 @@ final class Comparisons {
     /** Regions and times share limited capacities. Then, other differences than those of the order may be right. */
     static List<Rule> possible(Case played) {
         return played.configuration().cdns().stream().anyMatch(cdn -> cdn.limited() || cdn.cached())
-                ? List.of(Rule.ORDER)
-                : List.of(Rule.ORDER, Rule.ALONE, Rule.DRAIN_DELAYS);
+                ? List.of(Rule.ORDER, Rule.SKIPPING)
+                : List.of(Rule.ORDER, Rule.SKIPPING, Rule.ALONE, Rule.DRAIN_DELAYS);
     }
 
     /** One of the {@link #possible} comparisons for some cases, none for others. */
@@ -44,20 +45,20 @@ final class Comparisons {
 
     void compare(Rule rule) {
         switch (rule) {
-            case ORDER -> order();
+            case ORDER ->
+                same(rule, Judge.run(played.with(played.configuration().reversed())), "in the opposite order");
+            case SKIPPING -> same(rule, new EngineRun(played.request()).runWithoutSkipping(), "without skipping");
             case ALONE -> played.configuration().regionNames().forEach(this::alone);
             case DRAIN_DELAYS -> drainDelays();
             default -> throw new IllegalArgumentException(rule + " needs one run");
         }
     }
 
-    private void order() {
-        Trace other = Judge.run(played.with(played.configuration().reversed()));
+    private void same(Rule rule, Trace other, String variant) {
         Set<String> first = lines(trace);
         Set<String> second = lines(other);
         if (!first.equals(second)) {
-            findings.add(
-                    Rule.ORDER, difference(first, second) + "; in the opposite order: " + difference(second, first));
+            findings.add(rule, difference(first, second) + "; " + variant + ": " + difference(second, first));
         }
     }
 

@@ -50,6 +50,7 @@ public enum Rule {
 
     // Comparisons of two runs
     ORDER("The order of names, CDNs, regions and providers in the configuration changes nothing."),
+    SKIPPING("The work that the controller skips for a name without news changes no answer."),
     ALONE("Faults and interventions in other regions do not keep users on dead CDNs."),
     DRAIN_DELAYS("A short drain does not delay returns for longer than itself and a hold-down.");
 
@@ -64,7 +65,7 @@ public enum Rule {
     }
 
     boolean comparesRuns() {
-        return this == ORDER || this == ALONE || this == DRAIN_DELAYS;
+        return this == ORDER || this == SKIPPING || this == ALONE || this == DRAIN_DELAYS;
     }
 
     /** The rule with this {@link #word}. */

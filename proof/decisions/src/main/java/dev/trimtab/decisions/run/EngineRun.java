@@ -77,6 +77,7 @@ public final class EngineRun {
     private SimController controller;
     private boolean gatesRefuse;
     private double demandTimes = 1;
+    private boolean skips = true;
     private Spec spec;
     private long second = -SETTLING;
 
@@ -146,6 +147,12 @@ public final class EngineRun {
         return trace;
     }
 
+    /** The same, but the controller plans the name anew in every round. */
+    public Trace runWithoutSkipping() {
+        skips = false;
+        return run();
+    }
+
     /** A round follows each urgent report. Regular reports come every second after news, and otherwise every five, to save time. */
     private void runScheduled() {
         scheduled.assign(spec);
@@ -211,6 +218,13 @@ public final class EngineRun {
     }
 
     private void round(List<Report> reports) {
+        if (!skips) {
+            // A renewed freeze of drills is new input that decides nothing.
+            world.store()
+                    .interventions()
+                    .put(new Intervention.Freeze(
+                            "renewed", Optional.of(name), Intervention.Freeze.Scope.DRILLS, claim(request.end())));
+        }
         reports.forEach(report -> controller.feed().receive(report, now()));
         record(controller.compete(now()));
     }

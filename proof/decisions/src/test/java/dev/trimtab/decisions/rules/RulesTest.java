@@ -229,6 +229,7 @@ class RulesTest {
     static Stream<Arguments> comparisons() {
         return Stream.of(
                 arguments(Rule.ORDER, TWO_EDGES + "end 1m", "-5m default a=40 b=60"),
+                arguments(Rule.SKIPPING, TWO_EDGES + "end 1m", "-5m default a=40 b=60"),
                 arguments(
                         Rule.ALONE,
                         TWO_REGIONS + "1m fail a 100% de\n2m fail b 100% default\nend 8m",
