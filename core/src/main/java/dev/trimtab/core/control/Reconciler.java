@@ -12,6 +12,7 @@ import dev.trimtab.core.plan.Situation;
 import dev.trimtab.core.plan.TargetMemory;
 import dev.trimtab.core.plan.TargetState;
 import dev.trimtab.core.plan.TargetStates;
+import dev.trimtab.core.plan.Why;
 import dev.trimtab.core.port.PlanStore;
 import dev.trimtab.core.records.DriftDecision;
 import dev.trimtab.core.records.Generation;
@@ -57,7 +58,7 @@ import java.util.stream.Stream;
  * milliseconds earlier, and would need its own scheduler.
  */
 public final class Reconciler {
-    /** Users who leave a CDN within this time do so because of the same fault. */
+    /** Regions that leave a CDN within this time do so because of the same fault. */
     private static final Duration SAME_FAULT = Duration.ofMinutes(10);
 
     /**
@@ -250,7 +251,7 @@ public final class Reconciler {
             SafetyReview.Input change = candidate
                     .asked()
                     .review(decision.current(), decision.wanted().orElseThrow(), decision.move());
-            if (!continuesFailover(decision, states, now) && !change.continuesDrain()) {
+            if (!continuesFailover(outcome, states, now) && !change.continuesDrain()) {
                 changes.add(now);
             }
             publication = Optional.of(publication(decision, memory, candidate.input()));
@@ -279,24 +280,28 @@ public final class Reconciler {
     }
 
     /**
-     * Whether users leave CDNs that others have just left for the same fault, here or in another region. These parts of a failover
-     * count as one change.
+     * Whether these moves are a later part of a failover, which counts as one change: users have left each of its failing CDNs
+     * before. Those who leave a sorry page, or make room, begin no new failover.
      *
      * @param after the states after the move, in which a new fault has begun now
      */
-    private static boolean continuesFailover(Decision decision, TargetStates after, Instant now) {
-        List<TargetStates.Key> losing = decision.sources();
-        return decision.move() == Move.ESCAPE
-                && !losing.isEmpty()
-                && losing.stream().allMatch(from -> leftEarlier(from.cdn(), after, now));
+    private static boolean continuesFailover(Decider.Outcome outcome, TargetStates after, Instant now) {
+        Decision decision = outcome.decision();
+        return outcome.moves().orElseThrow().why() == Why.FAILOVER
+                && decision.loses().stream()
+                        .flatMap(decision::verdictsWhereLeft)
+                        .filter(from -> from.state().fails())
+                        .allMatch(from -> leftEarlier(from, after, now));
     }
 
-    private static boolean leftEarlier(CdnId cdn, TargetStates states, Instant now) {
+    /** In its own region at any time of this outage, or lately in another one. */
+    private static boolean leftEarlier(Verdict from, TargetStates states, Instant now) {
         return states.byRegionAndCdn().entrySet().stream()
-                .filter(entry -> entry.getKey().cdn().equals(cdn))
+                .filter(entry -> entry.getKey().cdn().equals(from.target().cdn()))
                 .anyMatch(entry -> entry.getValue().state() instanceof TargetState.Out out
                         && out.since().isBefore(now)
-                        && out.since().isAfter(now.minus(SAME_FAULT)));
+                        && (entry.getKey().region().equals(from.region())
+                                || out.since().isAfter(now.minus(SAME_FAULT))));
     }
 
     private static DesiredRecords desired(Candidate candidate, NameState state, Publication publication) {

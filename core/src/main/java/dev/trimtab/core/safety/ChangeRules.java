@@ -53,14 +53,14 @@ final class ChangeRules {
     /**
      * Limits the changes of a name within an hour (change budget). A part of the budget is reserved for failovers:
      * returns, new weights and moves for latency cannot use it, and overloads only half.
-     * Users may always leave an UNHEALTHY target.
+     * Users may always leave a target that fails, also because its origin does.
      */
     static final SafetyRule CHANGES_PER_HOUR = new SafetyRule(
             "changes-per-hour",
             "a change after `limits.changesPerHour` changes within an hour; a failover's parts count once. Returns, rebalancing"
-                    + " and moves for latency must leave `limits.reservedForFailovers` of them for failovers; moves off an"
+                    + " and moves for latency must leave `limits.reservedForFailovers` for failovers; moves off an"
                     + " overloaded CDN must leave half. Running drains and moves off"
-                    + " UNHEALTHY targets or sorry pages always pass",
+                    + " UNHEALTHY or ORIGIN_FAULT targets or sorry pages always pass",
             "waiting, or a higher `limits.changesPerHour`",
             ChangeRules::changesPerHour);
 
@@ -147,9 +147,9 @@ final class ChangeRules {
             return CHANGES_PER_HOUR.allows(
                     recent.size() + " changes within the last hour; a drain that has begun is not limited");
         }
-        if (leavesSorryPage(input) || leaves(input, verdict -> verdict.state() == Verdict.State.UNHEALTHY)) {
-            return CHANGES_PER_HOUR.allows(recent.size() + " changes within the last hour; moves away from an"
-                    + " UNHEALTHY target or a sorry page are not limited");
+        if (leavesSorryPage(input) || leaves(input, verdict -> verdict.state().fails())) {
+            return CHANGES_PER_HOUR.allows(recent.size() + " changes within the last hour; moves away from a"
+                    + " failing target or a sorry page are not limited");
         }
         LimitsSpec limits = input.name().limits();
         int limit = limits.changesPerHourForReturns();

@@ -53,7 +53,7 @@ class ExplanationTest {
         assertThat(why.rules()).hasSize(SafetyReview.builtIn().size());
         assertThat(why.rules())
                 .contains(
-                        "Rule changes-per-hour allows: 0 changes within the last hour; moves away from an UNHEALTHY target or a sorry page are not limited.");
+                        "Rule changes-per-hour allows: 0 changes within the last hour; moves away from a failing target or a sorry page are not limited.");
     }
 
     @Test

@@ -385,4 +385,19 @@ class SorryPagesTest {
                 end 12m
                 origin o\s""" + gate)).containsOnlyKeys("a");
     }
+
+    @Test
+    void a_spent_change_budget_keeps_no_users_on_an_edge_whose_origin_is_down() {
+        assertThat(lastShares("""
+                settings default changesPerHour=2
+                edge a weight=100
+                edge b weight=0
+                origin o
+                static s
+                1m fail a 100% *
+                10m fail o 100% *
+                10m fail b 100% *
+                end 14m
+                """)).containsOnlyKeys("s");
+    }
 }
