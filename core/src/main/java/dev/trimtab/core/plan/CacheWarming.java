@@ -5,7 +5,9 @@ import dev.trimtab.core.plan.Planner.Proposal;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * The first percent for a cold cache, when the origin's limit stops a move. Without users it would never warm up for the others.
@@ -13,27 +15,25 @@ import java.util.function.Predicate;
  *
  * @param base the shares before the move
  * @param waiting the users who cannot move
+ * @param insteadOf where the users of a full origin may go to make room
  */
-record CacheWarming(Situation situation, CapacityLimits limits, Plan base, List<Users> waiting) {
-    /**
-     * Moves one percent of each region to a cold cache that its waiting users need; empty if there is none. For users of a dead edge,
-     * the origin's limit does not count: the expected load contains misses that the edge no longer sends.
-     */
+record CacheWarming(
+        Situation situation,
+        CapacityLimits limits,
+        Plan base,
+        List<Users> waiting,
+        Function<Target, Ranking> insteadOf) {
+    /** Moves one percent of each region to a cold cache that its waiting users need; empty if there is none. */
     Optional<Proposal> propose(Why why, BiConsumer<RegionId, String> notes) {
         Predicate<Target> needed = why == Why.FAILOVER || why == Why.OPERATOR ? neededLater() : usefulWhenWarm();
         Plan plan = base;
         for (Users users : waiting) {
             RegionId region = users.region();
-            Target from = users.source();
-            boolean dead = why == Why.FAILOVER && from.unhealthyEdge();
             for (Target to : users.to().all().toList()) {
                 if (to.cacheUnused() && needed.test(to) && plan.in(region).equals(base.in(region))) {
-                    Allocation more = new Allocation(situation, limits, plan)
-                            .with(dead ? CapacityLimits.Use.DIRECT : CapacityLimits.Use.HEADROOM);
-                    Users few = users.part(CapacityLimits.TRICKLE_BP).onlyTo(to::equals);
-                    if (few.bp() == CapacityLimits.TRICKLE_BP
-                            && more.move(List.of(few)).isEmpty()) {
-                        plan = more.plan();
+                    Optional<Plan> begun = withFirstPercent(plan, users.onlyTo(to::equals), why);
+                    if (begun.isPresent()) {
+                        plan = begun.get();
                         notes.accept(
                                 region,
                                 "the origin is at its limit: the other users follow when the cache of " + to
@@ -43,6 +43,30 @@ record CacheWarming(Situation situation, CapacityLimits limits, Plan base, List<
             }
         }
         return Proposal.of(situation, why, base, plan, false);
+    }
+
+    /**
+     * For users of a dead edge, the origin's limit does not count: the expected load contains misses that the edge no longer sends. If
+     * those of a sorry page do not fit, the origin's own users go. That lowers its load.
+     */
+    private Optional<Plan> withFirstPercent(Plan plan, Users users, Why why) {
+        boolean dead = why == Why.FAILOVER && users.source().unhealthyEdge();
+        Stream<Users> ofOrigins = users.source()
+                .others()
+                .filter(origin -> users.source().sorryPage() && !origin.edge())
+                .map(origin -> new Users(
+                        origin,
+                        origin.shareIn(plan),
+                        insteadOf.apply(origin).only(users.to().best()::contains)));
+        for (Users some : Stream.concat(Stream.of(users), ofOrigins).toList()) {
+            Allocation more = new Allocation(situation, limits, plan)
+                    .with(dead ? CapacityLimits.Use.DIRECT : CapacityLimits.Use.HEADROOM);
+            Users few = some.part(CapacityLimits.TRICKLE_BP);
+            if (few.bp() == CapacityLimits.TRICKLE_BP && more.move(List.of(few)).isEmpty()) {
+                return Optional.of(more.plan());
+            }
+        }
+        return Optional.empty();
     }
 
     /** The edges that users who must leave will need: for their capacity, or because the others load the origin too much even when warm. */

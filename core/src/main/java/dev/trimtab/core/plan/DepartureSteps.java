@@ -92,12 +92,13 @@ record DepartureSteps(
                 asked.stream().map(due -> due.users().remainingIn(base)).toList();
         CapacityLimits room = limitsFor(base, leaving, refused).and(refused.shortening());
         Allocation allocation = new Allocation(situation, room, base).with(use(leaving));
-        List<Users> left = overloaded(allocation, move(allocation, leaving, refused, held));
+        Function<Target, Ranking> others = insteadOf(leaving, refused, held);
+        List<Users> left = overloaded(allocation, move(allocation, leaving, refused, others));
         boolean asks = situation.name().automation() == Automation.RECOMMEND;
         boolean limited = !situation.oneAnswer() && !left.isEmpty();
         boolean stuck = limited && base.moved(allocation.plan()) < (asks ? Goals.MORE_BP : MOVE_MIN_BP);
         if (stuck) {
-            Optional<Proposal> warming = new CacheWarming(situation, room, base, left).propose(why, notes);
+            Optional<Proposal> warming = new CacheWarming(situation, room, base, left, others).propose(why, notes);
             if (warming.isPresent()) {
                 noteRelief(leaving, warming.get().plan());
                 return warming;
@@ -132,13 +133,18 @@ record DepartureSteps(
         return Proposal.of(situation, why, base, plan, false).map(moves -> moves.withPaused(paused));
     }
 
-    /** Returns those who stay. */
-    private List<Users> move(Allocation allocation, List<Users> leaving, Refused refused, List<Target> held) {
+    /** Where the users of a full target may go to make room. */
+    private Function<Target, Ranking> insteadOf(List<Users> leaving, Refused refused, List<Target> held) {
         Overflow.Recovered recovered = why == Why.FAILOVER ? Overflow.Recovered.ANY : Overflow.Recovered.RESTED;
-        Function<Target, Ranking> others = full -> refused.refuses(full)
+        return full -> refused.refuses(full)
                 ? Ranking.NONE
                 : Overflow.insteadOf(full, refused, recovered)
                         .only(to -> !held.contains(to) && allWhoLeaveMayUse(to, leaving));
+    }
+
+    /** Returns those who stay. */
+    private List<Users> move(
+            Allocation allocation, List<Users> leaving, Refused refused, Function<Target, Ranking> others) {
         return switch (why) {
             case FAILOVER -> {
                 List<Users> left = new ScarceRoom(situation, allocation).failOver(leaving, others);

@@ -124,7 +124,7 @@ record Rebalancing(Situation situation, CapacityLimits limits, Goals goals, BiCo
         }
         List<Users> waiting = overloads()
                 .overflow(refused.withFull(limits.exceeded(same)), same, Recovered.ALLOWED, Overloads.Extra.NONE);
-        return new CacheWarming(situation, limits.and(refused.shortening()), same, waiting)
+        return new CacheWarming(situation, limits.and(refused.shortening()), same, waiting, full -> Ranking.NONE)
                 .propose(Why.REBALANCE, notes);
     }
 

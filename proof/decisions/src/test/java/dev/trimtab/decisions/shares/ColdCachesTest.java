@@ -438,4 +438,51 @@ class ColdCachesTest {
                 end 10m
                 """).get("a")).isLessThan(5_000);
     }
+
+    private static final String SMALL_ORIGIN = """
+            edge a weight=100 warm=98% cold=20%
+            origin o capacity=7%
+            static s
+            1m fail a 100% *
+            10m fail a 0% *
+            """;
+
+    @Test
+    void users_of_a_small_origin_warm_the_cache_for_those_on_the_sorry_page() {
+        assertThat(lastShares(SMALL_ORIGIN + "end 30m")).containsOnlyKeys("a");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"settings default failback=manual", "5m freeze f returns until 1h"})
+    void users_of_an_origin_warm_no_cache_whose_return_waits_for_an_operator(String wait) {
+        assertThat(lastShares(SMALL_ORIGIN + wait + "\nend 15m")).containsOnlyKeys("o", "s");
+    }
+
+    @Test
+    void a_failover_of_more_than_ten_minutes_leaves_the_return_its_changes() {
+        assertThat(lastShares("""
+                settings default changesPerHour=8
+                edge a weight=100
+                edge b weight=0 warm=95% cold=0%
+                origin o capacity=12%
+                1m fail a 100% *
+                25m fail a 0% *
+                end 52m
+                """)).containsKey("a");
+    }
+
+    @Test
+    void many_parts_off_a_sorry_page_leave_the_return_its_changes() {
+        assertThat(lastShares("""
+                edge a weight=50 warm=95% cold=0%
+                edge b weight=50 warm=95% cold=0%
+                origin o capacity=10%
+                static s
+                1m fail a 100% *
+                1m fail b 100% *
+                10m fail a 0% *
+                10m fail b 0% *
+                end 32m
+                """)).containsKey("b");
+    }
 }
