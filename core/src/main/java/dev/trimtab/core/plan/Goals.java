@@ -1,6 +1,6 @@
 package dev.trimtab.core.plan;
 
-import dev.trimtab.core.health.ProbeCounts;
+import dev.trimtab.core.health.Evidence;
 import dev.trimtab.core.name.CdnId;
 import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.plan.Planner.Refused;
@@ -216,8 +216,7 @@ final class Goals {
                 .or(to.returns()::localOutage)
                 .or(() -> NewOutage.missingProof(to))
                 .or(() -> leftElsewhereForSameErrors(to))
-                .or(() -> errorsSinceStart(to))
-                .or(() -> errorsDuringPause(to));
+                .or(() -> needsMoreProbes(to).filter(any -> usersCanWait(to)));
         if (waits.isPresent()) {
             return new Cap(0, waits);
         }
@@ -240,37 +239,32 @@ final class Goals {
                 .orElse(most);
     }
 
-    /** Holds a CDN with errors in the first minutes after a start of the controller: there are too few probes for the verdict DEGRADED. */
-    private Optional<String> errorsSinceStart(Target to) {
-        // Users of an origin, a standby or a CDN with errors do not wait.
-        Predicate<Target> betterOff = from -> aboveGoal(from)
-                && (from.standsIn() || !from.healthy() || TargetComparison.errorsInShortHistory(from.verdict()));
-        if (!TargetComparison.errorsInShortHistory(to.verdict()) || to.others().anyMatch(betterOff)) {
-            return Optional.empty();
-        }
+    /**
+     * Holds a CDN that may have errors although it is not DEGRADED. A new verdict may be due to a few lucky probes, or to a restart. And
+     * the last change may have avoided this CDN. Beyond its configured share, a new verdict waits even without failed probes.
+     */
+    private Optional<String> needsMoreProbes(Target to) {
+        Evidence evidence = to.verdict().evidence();
+        boolean beyondShare = anyAway(to) && to.heldBp() >= to.configuredBp();
         return situation
-                .pending(to.verdict()
-                        .sameUseSince()
-                        .plus(situation.name().detect().window()))
-                .map(end -> "it has errors (" + to.verdict().evidence().present()
-                        + " probes failed), and needs more probes" + PlanReasons.until(end));
+                .pending(to.verdict().since().plus(situation.name().detect().window()))
+                .filter(any -> beyondShare || evidence.window().failed() > 0)
+                .map(end -> "its verdict is new (" + evidence.window() + " probes failed), and needs more probes"
+                        + PlanReasons.until(end))
+                .or(() -> steps.pauseWhileDisplaced()
+                        .filter(any -> beyondShare && evidence.present().failed() > 0)
+                        .map(pause -> evidence.present() + " probes failed there, and " + pause));
     }
 
-    /**
-     * Holds a CDN that has its configured share and failed probes, until the pause after the last change ends. That change may have
-     * avoided it. Only users of healthy CDNs without failed probes wait.
-     */
-    private Optional<String> errorsDuringPause(Target to) {
-        ProbeCounts present = to.verdict().evidence().present();
-        Predicate<Target> wellServed = from -> from.availableEdge()
-                && !from.standsIn()
-                && from.verdict().evidence().present().failed() == 0;
-        if (present.failed() == 0 || !anyAway(to) || to.heldBp() < to.configuredBp()) {
-            return Optional.empty();
-        }
-        return steps.pauseWhileDisplaced()
-                .filter(any -> to.others().filter(this::aboveGoal).allMatch(wellServed))
-                .map(pause -> present + " probes failed there, and " + pause);
+    /** Whether all users whom a target would get are on healthy ones with a weight, where at most half as many probes fail. */
+    private boolean usersCanWait(Target to) {
+        return to.others()
+                .filter(this::aboveGoal)
+                .allMatch(from -> from.healthy()
+                        && !from.standsIn()
+                        && TargetComparison.halfAsOften(
+                                to.verdict().evidence().window(),
+                                from.verdict().evidence().window()));
     }
 
     /** Holds a CDN with errors that users have left in another region. Its verdict here may only lag behind. */

@@ -367,14 +367,6 @@ public final class TargetComparison {
         return periodsWithErrors(target.evidence()).findAny().isPresent();
     }
 
-    /** Whether its known probes do not reach back beyond the window, as after a restart, and more of them failed than normal. */
-    static boolean errorsInShortHistory(Verdict target) {
-        Evidence evidence = target.evidence();
-        return evidence.halfHour().probes() <= evidence.window().probes()
-                && Stream.of(evidence.present(), evidence.window())
-                        .anyMatch(probes -> probes.exceeds(evidence.cleanLimit(), FAILS_TOO_ALPHA));
-    }
-
     private static Stream<Function<Evidence, ProbeCounts>> periodsWithErrors(Evidence evidence) {
         return Stream.<Function<Evidence, ProbeCounts>>of(Evidence::last, Evidence::present, Evidence::fresh)
                 .filter(period -> period.apply(evidence).exceeds(evidence.cleanLimit(), FAILS_TOO_ALPHA));
@@ -554,7 +546,7 @@ public final class TargetComparison {
     }
 
     /** Whether the other target fails at most half as often. */
-    private static boolean halfAsOften(ProbeCounts left, ProbeCounts taken) {
+    static boolean halfAsOften(ProbeCounts left, ProbeCounts taken) {
         return taken.ratio() <= left.ratio() * HALF;
     }
 

@@ -181,4 +181,33 @@ class NewWeightsTest {
                 end 20m
                 """)).containsOnlyKeys("c");
     }
+
+    /** With this seed, b is HEALTHY for half a minute from 25m40s. */
+    @ParameterizedTest
+    @CsvSource({"end 27m", "11m restart;end 13m"})
+    void a_new_verdict_does_not_send_users_of_a_failover_on_to_a_cdn_with_errors(String end) {
+        assertThat(lastShares("""
+                settings default scheduled=true probes=2
+                edge a weight=40
+                edge b weight=40
+                edge c weight=20
+                1m fail b 5% *
+                5m fail a 100% *
+                seed 2
+                """ + end.replace(';', '\n'))).isEqualTo(Map.of("b", 4_000, "c", 6_000));
+    }
+
+    @Test
+    void after_a_restart_a_few_passed_probes_do_not_end_the_wait_of_a_new_weight() {
+        assertThat(allShares("""
+                settings default scheduled=true probes=2
+                edge a weight=50
+                edge b weight=50
+                1m fail b 6% *
+                6m weight b 200
+                8m restart
+                seed 2
+                end 12m
+                """)).hasSize(1);
+    }
 }
