@@ -105,7 +105,7 @@ public final class NewOutage {
         return allocation.full().isPresent();
     }
 
-    // ---- users who are well where they are
+    // ---- users who can stay where they are
 
     /** Why a target gets no more users when an outage has just begun in its region: it may hang, too. */
     static Optional<String> missingProof(Target to) {

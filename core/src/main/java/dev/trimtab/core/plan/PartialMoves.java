@@ -98,6 +98,7 @@ record PartialMoves(Situation situation, RegionId region, Planner.Refused refuse
         Optional<String> notWorthIt = from.slowEdge() ? notForLatency(from, to) : Optional.empty();
         return notWorthIt
                 .map(why -> "it is only slow, and " + why)
+                .or(() -> NewOutage.missingProof(to))
                 .or(() -> SignalGate.holdsMove(from, to))
                 .or(() -> SharedAnswer.noGain(from, to));
     }

@@ -570,4 +570,19 @@ class PartialFaultsTest {
                 end 1h
                 seed\s""" + seed)).containsExactly(Map.of("a", 7_000, "b", 3_000));
     }
+
+    @Test
+    void no_users_leave_errors_for_a_cdn_that_may_have_failed_together_with_another() {
+        assertThat(allShares("""
+                settings default scheduled=true probes=2
+                edge a weight=40
+                edge b weight=40
+                edge c weight=20
+                1m fail a 12% *
+                15m fail b 100% *
+                15m fail c 100% *
+                end 16m
+                """))
+                .endsWith(Map.of("b", 6_667, "c", 3_333), Map.of("a", 3_333, "b", 6_667), Map.of("a", 10_000));
+    }
 }
