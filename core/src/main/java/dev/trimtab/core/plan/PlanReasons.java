@@ -137,7 +137,7 @@ public final class PlanReasons {
                     + verdict.cause().map(FailureClass::word).orElse("failing") + "): " + verdict.reason());
         }
         String users = share == 0
-                ? " has no users"
+                ? (target.heldBp() == 0 ? " has no users" : " loses its users")
                 : (share == target.heldBp() ? " keeps " : " gets ") + Shares.percent(share);
         return !target.usable() && (share > 0 || target.weight() > 0)
                 ? Optional.of(target + users + ": " + verdict.reason())

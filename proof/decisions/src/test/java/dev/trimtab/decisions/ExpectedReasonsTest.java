@@ -562,4 +562,20 @@ class ExpectedReasonsTest {
                 end 2m
                 """)).last().asString().contains("o carries 26.25 % with cache misses");
     }
+
+    @Test
+    void an_edge_that_still_has_users_is_not_said_to_have_none() {
+        assertThat(reasons("""
+                edge a weight=100
+                origin o
+                static s
+                1m fail o 100% *
+                1m fail a 100% *
+                end 5m
+                """))
+                .filteredOn(reason -> reason.startsWith("WRITE ESCAPE"))
+                .singleElement()
+                .asString()
+                .contains("a loses its users");
+    }
 }
