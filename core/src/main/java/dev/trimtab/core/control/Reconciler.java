@@ -281,7 +281,7 @@ public final class Reconciler {
 
     /**
      * Whether these moves are a later part of a failover, which counts as one change: users have left each of its failing CDNs
-     * before. Those who leave a sorry page, or make room, begin no new failover.
+     * before. That is also true if users leave no failing CDN, only a sorry page or a target where they make room.
      *
      * @param after the states after the move, in which a new fault has begun now
      */

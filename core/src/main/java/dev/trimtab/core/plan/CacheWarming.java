@@ -2,12 +2,13 @@ package dev.trimtab.core.plan;
 
 import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.plan.Planner.Proposal;
+import dev.trimtab.core.spec.CdnKind;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /**
  * The first percent for a cold cache, when the origin's limit stops a move. Without users it would never warm up for the others.
@@ -51,14 +52,15 @@ record CacheWarming(
      */
     private Optional<Plan> withFirstPercent(Plan plan, Users users, Why why) {
         boolean dead = why == Why.FAILOVER && users.source().unhealthyEdge();
-        Stream<Users> ofOrigins = users.source()
-                .others()
-                .filter(origin -> users.source().sorryPage() && !origin.edge())
-                .map(origin -> new Users(
-                        origin,
-                        origin.shareIn(plan),
-                        insteadOf.apply(origin).only(users.to().best()::contains)));
-        for (Users some : Stream.concat(Stream.of(users), ofOrigins).toList()) {
+        List<Users> candidates = new ArrayList<>(List.of(users));
+        if (users.source().sorryPage()) {
+            users.source()
+                    .others()
+                    .filter(other -> other.spec().kind() == CdnKind.ORIGIN)
+                    .map(origin -> new Users(origin, origin.shareIn(plan), insteadOf.apply(origin)))
+                    .forEach(direct -> candidates.add(direct.onlyTo(users.to().best()::contains)));
+        }
+        for (Users some : candidates) {
             Allocation more = new Allocation(situation, limits, plan)
                     .with(dead ? CapacityLimits.Use.DIRECT : CapacityLimits.Use.HEADROOM);
             Users few = some.part(CapacityLimits.TRICKLE_BP);

@@ -240,31 +240,32 @@ final class Goals {
     }
 
     /**
-     * Holds a CDN that may have errors although it is not DEGRADED. A new verdict may be due to a few lucky probes, or to a restart. And
-     * the last change may have avoided this CDN. Beyond its configured share, a new verdict waits even without failed probes.
+     * Holds a CDN with failed probes while its verdict is new: a few lucky probes or a restart may have made it HEALTHY. Before it gets
+     * the users of a target that is away, it also needs a whole window of probes, and no failed one during the pause after a change.
      */
     private Optional<String> needsMoreProbes(Target to) {
         Evidence evidence = to.verdict().evidence();
-        boolean beyondShare = anyAway(to) && to.heldBp() >= to.configuredBp();
+        boolean replacesAnother = anyAway(to) && to.heldBp() >= to.configuredBp();
+        boolean shortHistory = evidence.halfHour().probes() <= evidence.window().probes();
         return situation
                 .pending(to.verdict().since().plus(situation.name().detect().window()))
-                .filter(any -> beyondShare || evidence.window().failed() > 0)
+                .filter(any -> evidence.window().failed() > 0 || (replacesAnother && shortHistory))
                 .map(end -> "its verdict is new (" + evidence.window() + " probes failed), and needs more probes"
                         + PlanReasons.until(end))
                 .or(() -> steps.pauseWhileDisplaced()
-                        .filter(any -> beyondShare && evidence.present().failed() > 0)
+                        .filter(any -> replacesAnother && evidence.present().failed() > 0)
                         .map(pause -> evidence.present() + " probes failed there, and " + pause));
     }
 
-    /** Whether all users whom a target would get are on healthy ones with a weight, where at most half as many probes fail. */
+    /** Whether all users whom a target would get are on faultless edges with a weight, which fail at most half as many probes as it does. */
     private boolean usersCanWait(Target to) {
+        double most = to.verdict().evidence().window().ratio() / 2;
         return to.others()
                 .filter(this::aboveGoal)
-                .allMatch(from -> from.healthy()
+                .allMatch(from -> from.edge()
+                        && from.faultless()
                         && !from.standsIn()
-                        && TargetComparison.halfAsOften(
-                                to.verdict().evidence().window(),
-                                from.verdict().evidence().window()));
+                        && from.verdict().evidence().window().ratio() <= most);
     }
 
     /** Holds a CDN with errors that users have left in another region. Its verdict here may only lag behind. */

@@ -546,7 +546,7 @@ public final class TargetComparison {
     }
 
     /** Whether the other target fails at most half as often. */
-    static boolean halfAsOften(ProbeCounts left, ProbeCounts taken) {
+    private static boolean halfAsOften(ProbeCounts left, ProbeCounts taken) {
         return taken.ratio() <= left.ratio() * HALF;
     }
 

@@ -210,4 +210,30 @@ class NewWeightsTest {
                 end 12m
                 """)).hasSize(1);
     }
+
+    @ParameterizedTest
+    @CsvSource({"edge c weight=20;2m signal c 30%", "origin c weight=20"})
+    void after_a_restart_users_do_not_wait_on_reported_errors_or_an_origin(String third) {
+        assertThat(lastShares("edge a weight=40\nedge b weight=40\n" + third.replace(';', '\n') + """
+
+                1m fail a 100% *
+                5m restart
+                6m weight c 1
+                end 7m
+                """).get("c")).isLessThan(500);
+    }
+
+    @Test
+    void a_short_slowdown_does_not_hold_a_new_weight_during_an_outage() {
+        assertThat(lastShares("""
+                edge a weight=40
+                edge b weight=40
+                edge c weight=20
+                1m fail a 100% *
+                5m slow c 400% *
+                5m45s slow c 100% *
+                8m weight b 1
+                end 9m
+                """).get("b")).isLessThan(500);
+    }
 }
