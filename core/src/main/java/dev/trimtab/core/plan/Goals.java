@@ -240,7 +240,7 @@ final class Goals {
     }
 
     /**
-     * Holds a CDN with failed probes while its verdict is new: a few lucky probes or a restart may have made it HEALTHY. Before it gets
+     * Holds a CDN with failed probes outside of outages while its verdict is new: a few lucky probes or a restart may have made it HEALTHY. Before it gets
      * the users of a target that is away, it also needs a whole window of probes, and no failed one during the pause after a change.
      */
     private Optional<String> needsMoreProbes(Target to) {
@@ -249,8 +249,8 @@ final class Goals {
         boolean shortHistory = evidence.halfHour().probes() <= evidence.window().probes();
         return situation
                 .pending(to.verdict().since().plus(situation.name().detect().window()))
-                .filter(any -> evidence.window().failed() > 0 || (replacesAnother && shortHistory))
-                .map(end -> "its verdict is new (" + evidence.window() + " probes failed), and needs more probes"
+                .filter(any -> evidence.fresh().failed() > 0 || (replacesAnother && shortHistory))
+                .map(end -> "its verdict is new (" + evidence.fresh() + " probes failed), and needs more probes"
                         + PlanReasons.until(end))
                 .or(() -> steps.pauseWhileDisplaced()
                         .filter(any -> replacesAnother && evidence.present().failed() > 0)

@@ -220,7 +220,9 @@ class NewWeightsTest {
                 5m restart
                 6m weight c 1
                 end 7m
-                """).get("c")).isLessThan(500);
+                """)
+                        .get("c"))
+                .isLessThan(500);
     }
 
     @Test
@@ -230,7 +232,7 @@ class NewWeightsTest {
                 edge b weight=40
                 edge c weight=20
                 1m fail a 100% *
-                5m slow c 400% *
+                5m slow c 170% *
                 5m45s slow c 100% *
                 8m weight b 1
                 end 9m
