@@ -240,21 +240,22 @@ final class Goals {
     }
 
     /**
-     * Holds a CDN with failed probes outside of outages while its verdict is new: a few lucky probes or a restart may have made it HEALTHY. Before it gets
-     * the users of a target that is away, it also needs a whole window of probes, and no failed one during the pause after a change.
+     * Holds a CDN with failed probes while its verdict is new: a few lucky probes may have made it HEALTHY. One that would replace a
+     * target that is away also waits after a restart, and with failed probes after a change, which may have avoided it.
      */
     private Optional<String> needsMoreProbes(Target to) {
         Evidence evidence = to.verdict().evidence();
+        boolean failed = evidence.fresh().failed() > 0;
         boolean replacesAnother = anyAway(to) && to.heldBp() >= to.configuredBp();
         boolean shortHistory = evidence.halfHour().probes() <= evidence.window().probes();
         return situation
                 .pending(to.verdict().since().plus(situation.name().detect().window()))
-                .filter(any -> evidence.fresh().failed() > 0 || (replacesAnother && shortHistory))
+                .filter(any -> failed || (replacesAnother && shortHistory))
                 .map(end -> "its verdict is new (" + evidence.fresh() + " probes failed), and needs more probes"
                         + PlanReasons.until(end))
                 .or(() -> steps.pauseWhileDisplaced()
-                        .filter(any -> replacesAnother && evidence.present().failed() > 0)
-                        .map(pause -> evidence.present() + " probes failed there, and " + pause));
+                        .filter(any -> failed && replacesAnother)
+                        .map(pause -> evidence.fresh() + " probes failed there, and " + pause));
     }
 
     /** Whether all users whom a target would get are on faultless edges with a weight, which fail at most half as many probes as it does. */

@@ -84,7 +84,7 @@ public record NameView(
                         Optional.empty(),
                         targetStates,
                         division,
-                        round.signals(),
+                        round.signals().concerning(spec),
                         round.gates(),
                         new StepClock(round.at()))
                 .withRememberedSlowness();

@@ -238,4 +238,18 @@ class NewWeightsTest {
                 end 9m
                 """).get("b")).isLessThan(500);
     }
+
+    @Test
+    void two_lucky_minutes_do_not_send_users_to_the_errors_that_a_failover_has_avoided() {
+        assertThat(lastShares("""
+                settings default scheduled=true probes=2
+                edge a weight=40
+                edge b weight=40
+                edge c weight=20
+                1m fail b 4% *
+                5m fail a 100% *
+                seed 5
+                end 9m
+                """)).isEqualTo(Map.of("b", 4_000, "c", 6_000));
+    }
 }
