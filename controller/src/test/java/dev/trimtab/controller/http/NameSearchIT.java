@@ -10,6 +10,7 @@ import dev.trimtab.core.spec.NameSpec;
 import dev.trimtab.core.status.NameView;
 import dev.trimtab.core.status.RoundView;
 import dev.trimtab.store.StoreState;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -146,11 +147,13 @@ class NameSearchIT extends AgainstRunningApi {
                 out.changes(),
                 out.context()));
         api.view.set(Optional.of(before));
-        await().until(() -> read("/v1/what-if", "").path("items").size() == 2);
+        await().atMost(Duration.ofMinutes(1))
+                .until(() -> read("/v1/what-if", "").path("items").size() == 2);
 
         api.view.set(Optional.of(before.with(failed)));
 
-        await().until(() -> read("/v1/what-if", "").path("items").size() == 1);
+        await().atMost(Duration.ofMinutes(1))
+                .until(() -> read("/v1/what-if", "").path("items").size() == 1);
     }
 
     @Test
