@@ -78,6 +78,7 @@ public final class EngineRun {
     private boolean gatesRefuse;
     private double demandTimes = 1;
     private boolean skips = true;
+    private int renewals;
     private Spec spec;
     private long second = -SETTLING;
 
@@ -219,14 +220,23 @@ public final class EngineRun {
 
     private void round(List<Report> reports) {
         if (!skips) {
-            // A renewed freeze of drills is new input that decides nothing.
-            world.store()
-                    .interventions()
-                    .put(new Intervention.Freeze(
-                            "renewed", Optional.of(name), Intervention.Freeze.Scope.DRILLS, claim(request.end())));
+            renewFreezeOfDrills();
         }
         reports.forEach(report -> controller.feed().receive(report, now()));
-        record(controller.compete(now()));
+        RoundView round = controller.compete(now());
+        if (!skips && round.processed().isEmpty()) {
+            throw new IllegalStateException("the controller skipped the name at " + now());
+        }
+        record(round);
+    }
+
+    /** New input for the name that decides nothing. */
+    private void renewFreezeOfDrills() {
+        renewals++;
+        Intervention freeze = new Intervention.Freeze(
+                "renewed", Optional.of(name), Intervention.Freeze.Scope.DRILLS, claim(request.end() + renewals));
+        world.store().interventions().put(freeze);
+        world.store().interventions().change(freeze.id(), earlier -> Optional.of(freeze));
     }
 
     /** Returns whether there were any. */
