@@ -121,7 +121,8 @@ public record LoadSignals(
 
     /** Without the signals of CDNs that a name does not use. */
     public LoadSignals concerning(NameSpec name) {
-        if (hitRatio.isEmpty() && originRps.isEmpty() && totalRps.isEmpty() && readings.isEmpty()) {
+        // Copies only if necessary, because every step of every name gets here.
+        if (usesAll(name, hitRatio) && usesAll(name, originRps) && usesAll(name, totalRps) && usesAll(name, readings)) {
             return this;
         }
         return new LoadSignals(
@@ -130,6 +131,11 @@ public record LoadSignals(
                 ofTargets(name, originRps),
                 ofTargets(name, totalRps),
                 ofTargets(name, readings));
+    }
+
+    private static boolean usesAll(NameSpec name, SortedMap<CdnId, ?> byCdn) {
+        return byCdn.isEmpty()
+                || byCdn.keySet().stream().allMatch(cdn -> name.target(cdn).isPresent());
     }
 
     private static <T> SortedMap<CdnId, T> ofTargets(NameSpec name, SortedMap<CdnId, T> all) {
