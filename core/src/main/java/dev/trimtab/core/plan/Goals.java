@@ -240,8 +240,8 @@ final class Goals {
     }
 
     /**
-     * Holds a CDN with failed probes while its verdict is new: a few lucky probes may have made it HEALTHY. One that would replace a
-     * target that is away also waits after a restart, and with failed probes after a change, which may have avoided it.
+     * Why a CDN waits although its verdict allows more users. With failed probes, a new verdict may be luck. A CDN that would get the
+     * users of a target that is away waits in two more cases: after a restart, and with failed probes during the pause after a change.
      */
     private Optional<String> needsMoreProbes(Target to) {
         Evidence evidence = to.verdict().evidence();
@@ -260,13 +260,12 @@ final class Goals {
 
     /** Whether all users whom a target would get are on faultless edges with a weight, which fail at most half as many probes as it does. */
     private boolean usersCanWait(Target to) {
-        double most = to.verdict().evidence().window().ratio() / 2;
         return to.others()
                 .filter(this::aboveGoal)
                 .allMatch(from -> from.edge()
                         && from.faultless()
                         && !from.standsIn()
-                        && from.verdict().evidence().window().ratio() <= most);
+                        && TargetComparison.failsAtMostHalfAsOften(from.verdict(), to.verdict()));
     }
 
     /** Holds a CDN with errors that users have left in another region. Its verdict here may only lag behind. */

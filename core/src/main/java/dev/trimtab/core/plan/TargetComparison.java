@@ -500,8 +500,12 @@ public final class TargetComparison {
 
     /** Whether a target had few errors in the whole window, or at most half as many as one with many errors. */
     static boolean hasFarFewerErrors(Verdict target, Verdict failing) {
-        ProbeCounts window = target.evidence().window();
-        return window.ratio() < FEW || halfAsOften(failing.evidence().window(), window);
+        return target.evidence().window().ratio() < FEW || failsAtMostHalfAsOften(target, failing);
+    }
+
+    /** Compares the whole window. Also true if neither has failed a probe. */
+    static boolean failsAtMostHalfAsOften(Verdict target, Verdict other) {
+        return halfAsOften(other.evidence().window(), target.evidence().window());
     }
 
     /**
