@@ -459,7 +459,7 @@ class ColdCachesTest {
     }
 
     @Test
-    void a_failover_of_more_than_ten_minutes_leaves_the_return_its_changes() {
+    void a_long_failover_does_not_spend_the_change_budget_of_the_return() {
         assertThat(lastShares("""
                 settings default changesPerHour=8
                 edge a weight=100
@@ -472,7 +472,7 @@ class ColdCachesTest {
     }
 
     @Test
-    void many_parts_off_a_sorry_page_leave_the_return_its_changes() {
+    void moves_off_a_sorry_page_do_not_spend_the_change_budget_of_the_return() {
         assertThat(lastShares("""
                 edge a weight=50 warm=95% cold=0%
                 edge b weight=50 warm=95% cold=0%

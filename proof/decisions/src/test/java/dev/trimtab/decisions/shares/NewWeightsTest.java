@@ -12,6 +12,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** What new weights wait for, and what they do not wait for. */
 class NewWeightsTest {
+    private static final String THREE_EDGES = """
+            settings default scheduled=true probes=2
+            edge a weight=40
+            edge b weight=40
+            edge c weight=20
+            """;
 
     @Test
     void they_do_not_wait_for_a_return_that_would_move_nobody() {
@@ -186,11 +192,7 @@ class NewWeightsTest {
     @ParameterizedTest
     @CsvSource({"end 27m", "11m restart;end 13m"})
     void a_new_verdict_does_not_send_users_of_a_failover_on_to_a_cdn_with_errors(String end) {
-        assertThat(lastShares("""
-                settings default scheduled=true probes=2
-                edge a weight=40
-                edge b weight=40
-                edge c weight=20
+        assertThat(lastShares(THREE_EDGES + """
                 1m fail b 5% *
                 5m fail a 100% *
                 seed 2
@@ -239,13 +241,10 @@ class NewWeightsTest {
                 """).get("b")).isLessThan(500);
     }
 
+    /** With this seed, the probes of b pass for two minutes around the failover. */
     @Test
     void two_lucky_minutes_do_not_send_users_to_the_errors_that_a_failover_has_avoided() {
-        assertThat(lastShares("""
-                settings default scheduled=true probes=2
-                edge a weight=40
-                edge b weight=40
-                edge c weight=20
+        assertThat(lastShares(THREE_EDGES + """
                 1m fail b 4% *
                 5m fail a 100% *
                 seed 5
