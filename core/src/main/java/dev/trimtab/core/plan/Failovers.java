@@ -347,6 +347,10 @@ record Failovers(Situation situation, RegionId region, Planner.Refused refused) 
         return began.plus(other.returns().failoverWait());
     }
 
+    Ranking sorryPagesInsteadOf(Target origin) {
+        return destinations().ranked(page -> sorryPageReplaces(page, origin));
+    }
+
     /** Whether a sorry page may take the users of an origin: all other targets but drained origins have been down for as long as it requires. */
     boolean sorryPageReplaces(Target page, Target origin) {
         List<Target> others = origin.others()

@@ -45,7 +45,20 @@ record Overflow(Situation situation, RegionId region, Planner.Refused refused) {
                         to -> !to.equals(full) && !to.sorryPage() && guard.allows(to),
                         to -> to.healthy()
                                 && inUse.test(to)
-                                && SignalGate.errors(to).isEmpty());
+                                && SignalGate.errors(to).isEmpty())
+                // These users are being served, so they go to a CDN that has recovered only if the others have no room.
+                .lastInGroup((to, group) -> to.returnsAfterFault() || to.justBack());
+    }
+
+    /**
+     * The last choice for the excess of an origin that has half as many users again as it can serve. All CDNs depend on it. With a smaller
+     * excess, the page might cost more than the errors, and users would follow every change of demand.
+     */
+    static Ranking sorryPages(Target full, Planner.Refused refused) {
+        Situation situation = full.situation();
+        return full.edge() || situation.oneAnswer() || situation.pinned(full.region()) || !farAboveLimit(full)
+                ? Ranking.NONE
+                : new Failovers(situation, full.region(), refused).sorryPagesInsteadOf(full);
     }
 
     /** What keeps the users of a full target from another one. */
@@ -158,7 +171,7 @@ record Overflow(Situation situation, RegionId region, Planner.Refused refused) {
                 && full.others().anyMatch(origin -> !origin.edge() && origin.standsIn() && limits.full(origin));
     }
 
-    private boolean farAboveLimit(Target full) {
-        return situation.limits().overloadedBy(full, LARGE_EXCESS);
+    private static boolean farAboveLimit(Target full) {
+        return full.situation().limits().overloadedBy(full, LARGE_EXCESS);
     }
 }

@@ -272,9 +272,7 @@ record Overloads(Situation situation, Goals goals, CapacityLimits limits, Capaci
                 Target from = situation.target(region, limit.cdn());
                 Predicate<Target> worse = other -> (limit.allows(plan) && onlyForOverload(other))
                         || !worthMoving(from, limits.excess(limit, plan)).allows(other);
-                // A CDN that returns after a fault keeps to its steps while the others of its group have room.
-                Ranking to =
-                        Overflow.insteadOf(from, full, recovered).lastInGroup((one, group) -> one.returnsAfterFault());
+                Ranking to = Overflow.insteadOf(from, full, recovered).then(Overflow.sorryPages(from, full));
                 Users users = new Users(from, from.shareIn(plan), to.only(worse.negate()))
                         .keepingAnEdge()
                         .part((int) Math.ceil(from.shareIn(plan) * part));

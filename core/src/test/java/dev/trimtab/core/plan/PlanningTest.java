@@ -246,6 +246,23 @@ class PlanningTest {
     }
 
     @Test
+    void an_origin_sends_only_a_large_excess_to_the_sorry_page() {
+        bench.sorryPage(State.UNKNOWN);
+        bench.round();
+        bench.says(A, State.UNHEALTHY, 1);
+        bench.says(B, State.UNHEALTHY, 1);
+        bench.after(Duration.ofMinutes(5));
+
+        bench.demand = 1.4;
+        bench.after(Duration.ofMinutes(5));
+        assertThat(bench.share(ORIGIN)).isEqualTo(1_350);
+
+        bench.demand = 2;
+        bench.after(Duration.ofMinutes(5));
+        assertThat(bench.share(ORIGIN)).isBetween(640, 675);
+    }
+
+    @Test
     void a_sorry_page_gets_only_users_beyond_the_origins_capacity() {
         bench.sorryPage(State.UNKNOWN);
         bench.round();

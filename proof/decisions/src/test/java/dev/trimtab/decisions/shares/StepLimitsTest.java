@@ -2,6 +2,7 @@ package dev.trimtab.decisions.shares;
 
 import static dev.trimtab.decisions.shares.Runs.allShares;
 import static dev.trimtab.decisions.shares.Runs.lastShares;
+import static dev.trimtab.decisions.shares.Runs.lastSharesIn;
 import static dev.trimtab.decisions.shares.Runs.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -10,6 +11,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** How fast a CDN that failed gains users who are served where they are. */
@@ -139,5 +141,23 @@ class StepLimitsTest {
                 5m approve
                 end 20m
                 """)).containsExactly(2_500, 0, 2_000, 2_333, 2_500);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"30, 1100", "50, 3333"})
+    void users_who_make_room_for_another_region_spare_a_cdn_that_has_recovered(int minute, int keepsBp) {
+        assertThat(lastSharesIn("de", """
+                region de 50%%
+                edge a weight=50 capacity=50%%
+                edge b weight=50
+                edge c weight=50
+                0m fail b 100%% de
+                2m fail b 0%% de
+                %1$dm fail b 100%% default
+                %1$dm fail c 100%% default
+                end %1$dm30s
+                """.formatted(minute)))
+                .containsEntry("b", keepsBp)
+                .doesNotContainKey("a");
     }
 }
