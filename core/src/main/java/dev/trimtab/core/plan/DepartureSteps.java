@@ -309,6 +309,10 @@ record DepartureSteps(
     /** What a part of a move waits for, so that a move that a limit shortens needs few writes. Empty when it goes now. */
     private Optional<String> partWaits(Target from, Plan base, Allocation allocation) {
         int movedBp = base.in(from.region()).movedTo(allocation.shares(from.region()));
+        if (allocation.heldBp(from) > from.shareIn(base)) {
+            // A sorry page gains users whose room goes to other regions, see FullOrigin. Those regions decide when.
+            return Optional.empty();
+        }
         // Otherwise users of a slow CDN would go back and forth with every small change of demand.
         boolean forLatency = why == Why.RELIEF && from.reducedForLatency();
         int leastBp = forLatency ? situation.failback().stepMaxBp() : MOVE_MIN_BP;

@@ -32,9 +32,7 @@ record FullOrigin(Situation situation, Refused refused, BiConsumer<RegionId, Str
         List<Users> direct = directUsers(origin, allocation);
         List<Users> cached = waiting.stream()
                 .filter(users -> users.source().servesNothing())
-                .map(users -> users.onlyTo(to -> to.edge()
-                        && to.faultless()
-                        && GAIN_TIMES * origin.cost(to) <= origin.cost(to.region(), origin.cdn())))
+                .map(users -> users.onlyTo(to -> to.edge() && to.faultless() && spares(origin, to)))
                 .filter(Users::mayMove)
                 .toList();
         if (direct.isEmpty() || cached.isEmpty()) {
@@ -51,11 +49,23 @@ record FullOrigin(Situation situation, Refused refused, BiConsumer<RegionId, Str
                 trial.move(direct.stream().map(FullOrigin::backFromPage).toList());
         String why =
                 "users of " + origin.cdn() + " get the sorry page, because their room serves at least twice as many"
-                        + " through a cache in another region";
+                        + " through a cache in another region, once that is warm";
         displaced.forEach(users -> notes.accept(users.region(), why));
         List<Users> left = trial.stillThere(waiting, allocation);
         allocation.takeShares(trial);
         return left;
+    }
+
+    /**
+     * Whether an edge serves enough more users with the same room, now or once its cache is warm. A cold one serves no fewer than the origin, and
+     * only users warm it quickly. But it must have worked for five minutes: after a relapse, its region would keep the room.
+     */
+    private static boolean spares(Limit origin, Target edge) {
+        boolean warmsUp = !edge.warmEdge() && (edge.in() || edge.returns().worksAgain());
+        double missesWhenWarm =
+                edge.spec().cache().map(cache -> 1 - cache.warm()).orElse(1.0);
+        return GAIN_TIMES * origin.cost(edge) <= origin.cost(edge.region(), origin.cdn())
+                || (warmsUp && GAIN_TIMES * missesWhenWarm <= 1);
     }
 
     private static Users backFromPage(Users direct) {
@@ -75,7 +85,6 @@ record FullOrigin(Situation situation, Refused refused, BiConsumer<RegionId, Str
     }
 
     private Ranking duePages(Target origin) {
-        Failovers failovers = new Failovers(situation, origin.region(), refused);
-        return failovers.destinations().ranked(page -> failovers.sorryPageReplaces(page, origin));
+        return new Failovers(situation, origin.region(), refused).sorryPagesInsteadOf(origin);
     }
 }

@@ -261,9 +261,7 @@ public final class Decider {
                 : Optional.empty();
         while (true) {
             Optional<Planner.Proposal> proposed = planner.propose(why, refused);
-            planner.notes()
-                    .forEach((region, texts) -> notes.computeIfAbsent(region, added -> new ArrayList<>())
-                            .addAll(texts));
+            keepNotes(proposed);
             if (proposed.isEmpty()) {
                 return held;
             }
@@ -306,6 +304,16 @@ public final class Decider {
             }
             refused = next;
         }
+    }
+
+    /** If regions pause, the others are planned again without them, so their notes describe moves that may never be made. */
+    private void keepNotes(Optional<Planner.Proposal> proposed) {
+        Set<RegionId> paused = proposed.map(Planner.Proposal::paused).orElse(Set.of());
+        planner.notes().forEach((region, texts) -> {
+            if (paused.isEmpty() || paused.contains(region)) {
+                notes.computeIfAbsent(region, added -> new ArrayList<>()).addAll(texts);
+            }
+        });
     }
 
     /**

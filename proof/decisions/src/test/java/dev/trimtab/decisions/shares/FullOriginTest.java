@@ -2,8 +2,10 @@ package dev.trimtab.decisions.shares;
 
 import static dev.trimtab.decisions.shares.Runs.lastShares;
 import static dev.trimtab.decisions.shares.Runs.lastSharesIn;
+import static dev.trimtab.decisions.shares.Runs.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.trimtab.decisions.run.Trace;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,6 +23,7 @@ class FullOriginTest {
             """;
 
     private static final String SHORT_OUTAGE = DOWN_IN_DE + "10m fail a 100% default\n14m fail a 0% default\nend 20m\n";
+    private static final String LONG_OUTAGE = DOWN_IN_DE + "1m fail a 100% default\n20m fail a 0% default\n";
 
     @Test
     void direct_users_make_room_for_many_more_behind_a_cache_and_get_the_rest() {
@@ -29,9 +32,63 @@ class FullOriginTest {
     }
 
     @Test
-    void direct_users_stay_while_the_cache_is_too_cold_to_serve_twice_as_many() {
-        assertThat(lastSharesIn("de", DOWN_IN_DE + "1m fail a 100% default\n20m fail a 0% default\nend 24m"))
-                .containsEntry("o", 1_800);
+    void direct_users_make_room_for_those_who_warm_a_cache() {
+        assertThat(lastSharesIn("default", DOWN_IN_DE + "5m fail a 100% default\n20m fail a 0% default\nend 30m"))
+                .containsOnlyKeys("a");
+    }
+
+    @Test
+    void direct_users_stay_while_the_cold_cdn_has_only_just_recovered() {
+        assertThat(lastSharesIn("de", LONG_OUTAGE + "end 24m")).containsEntry("o", 1_800);
+    }
+
+    @Test
+    void direct_users_stay_if_even_the_warm_cache_would_not_serve_twice_as_many() {
+        String poorCache = LONG_OUTAGE.replace("warm=95%", "warm=40%") + "end 40m";
+
+        assertThat(lastSharesIn("de", poorCache).get("o")).isPositive();
+    }
+
+    @Test
+    void the_reason_names_only_published_shares_while_a_part_waits() {
+        Trace trace = run("""
+                region default 60%
+                region de 40%
+                edge a weight=100 warm=90% cold=10%
+                origin o capacity=20%
+                static s
+                1m fail a 100% *
+                9m fail a 0% default
+                end 25m
+                """);
+
+        assertThat(trace.why())
+                .filteredOn(why -> why.text().startsWith("KEEP"))
+                .isNotEmpty()
+                .allSatisfy(why -> assertThat(why.text())
+                        .doesNotContain("get the sorry page")
+                        .doesNotContainPattern("default: .*s keeps .*s keeps "));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"5m demand 200%, 1500", "5m capacity o 10%, 1300", "5m demand 130%, 3100"})
+    void an_origin_far_above_its_limit_sends_its_excess_to_the_sorry_page(String event, int atMostBp) {
+        assertThat(lastSharesIn("de", DOWN_IN_DE + event + "\nend 10m").get("o"))
+                .isBetween(atMostBp - 300, atMostBp);
+    }
+
+    @Test
+    void an_origin_sends_nobody_to_the_sorry_page_before_that_is_due() {
+        assertThat(lastShares("""
+                edge a weight=100
+                origin o capacity=40%
+                static s
+                0m demand 30%
+                1m fail a 100% *
+                3m fail a 60% *
+                10m demand 100%
+                end 15m
+                """)).doesNotContainKey("s");
     }
 
     @Test
