@@ -280,10 +280,21 @@ record DepartureSteps(
         Plan plan = forced.plan();
         return limits.exceeded(plan).stream()
                 .filter(limit -> !limit.origin() && users.to().cdns().contains(limit.cdn()))
-                .filter(limit -> !from.failsMorePagesThan(limits.excess(limit, plan)))
-                .findFirst()
-                .map(limit -> Shares.percent((int) (limits.excess(limit, plan) * Shares.WHOLE))
-                        + " of the requests would be above the " + limit + ", and " + from
+                .flatMap(limit -> notProvenWorse(from, limit, limits.excess(limit, plan)).stream())
+                .findFirst();
+    }
+
+    /** Compares a target with an overloaded one, whose own errors add to its excess. A few lucky probes must not hide these. */
+    private Optional<String> notProvenWorse(Target from, CapacityLimits.Limit limit, double excess) {
+        Target to = situation.target(from.region(), limit.cdn());
+        double errors = Math.max(
+                to.showsErrors() ? to.failureRatio() : 0,
+                to.verdict().evidence().trimmed().ratio());
+        double failing = excess + (1 - excess) * errors;
+        return Guard.when(
+                !from.failsMorePagesThan(failing),
+                () -> Shares.percent((int) (failing * Shares.WHOLE)) + " of the requests would "
+                        + (errors > 0 ? "fail or " : "") + "be above the " + limit + ", and " + from
                         + " is not proven to fail more (" + from.healthInNumbers() + ")");
     }
 

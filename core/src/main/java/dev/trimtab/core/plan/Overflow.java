@@ -127,7 +127,17 @@ record Overflow(Situation situation, RegionId region, Planner.Refused refused) {
             return false;
         }
         double tolerated = toleratedFailureRatio(full, recovered);
-        return TargetComparison.failsLessThan(tolerated, to.verdict()) && SignalGate.errorRatio(to) < tolerated;
+        // Agents are not spread like users, so their probes do not say how many an outage in some regions hits.
+        boolean few = to.regionalOutage()
+                .map(users -> Math.max(users.failing().atMost(), users.last()) < tolerated && !leftLately(to))
+                .orElseGet(() -> TargetComparison.failsLessThan(tolerated, to.verdict()));
+        return few && SignalGate.errorRatio(to) < tolerated;
+    }
+
+    /** Users leave an outage in some regions as soon as they fit elsewhere. Without a wait, they would all follow the demand back and forth. */
+    private boolean leftLately(Target to) {
+        return to.state() instanceof TargetState.Eased left
+                && !situation.reached(left.steppedAt().plus(situation.failback().holdDown()));
     }
 
     /** Whether two edges fail only because their origin does. Users are then no worse off at the other one, whatever the verdicts are. */
