@@ -528,13 +528,17 @@ public final class CapacityLimits {
 
     /** Whether a target can serve all users of its region. */
     boolean roomForAll(Target to, Use use) {
-        Plan now = situation.published();
-        return fit(now, now.with(to.region(), Shares.inProportion(Map.of(to.cdn(), 1L))), use)
-                        .part()
-                == 1;
+        return tooSmallForAll(to, use).isEmpty();
     }
 
-    /** The same for the users of some targets, in all regions that share its limits. */
+    /** The limit that keeps a target from serving all users of its region. */
+    Optional<Limit> tooSmallForAll(Target to, Use use) {
+        Plan now = situation.published();
+        return fit(now, now.with(to.region(), Shares.inProportion(Map.of(to.cdn(), 1L))), use)
+                .by();
+    }
+
+    /** Whether a target can serve the users of some others, in all regions that share its limits. */
     boolean roomFor(Predicate<Target> sources, Target to) {
         return of(to).stream().allMatch(limit -> {
             double more = situation

@@ -107,6 +107,7 @@ public final class PlanReasons {
             }
             // A closed gate may be the reason why the probes fail.
             target.barred().ifPresent(why -> reasons.add(target + " gets no more share: " + why));
+            tooSmallForOneAnswer(target, shares).ifPresent(reasons::add);
             // The planner has noted why a share changes.
             if (share == target.heldBp() || target.drained()) {
                 state(target).ifPresent(reasons::add);
@@ -130,11 +131,30 @@ public final class PlanReasons {
         return List.copyOf(reasons);
     }
 
+    /** Why the one answer of a region is not a CDN with a higher weight. */
+    private static Optional<String> tooSmallForOneAnswer(Target target, Shares shares) {
+        Situation situation = target.situation();
+        boolean passedOver = situation.oneAnswer()
+                && situation.current().isPresent()
+                && target.availableEdge()
+                && shares.of(target.cdn()) == 0
+                && target.others().noneMatch(other -> shares.of(other.cdn()) > 0 && other.weight() >= target.weight());
+        return passedOver
+                ? situation
+                        .limits()
+                        .tooSmallForAll(target, CapacityLimits.Use.LASTING)
+                        .map(limit -> target + " has a higher weight, but no room for all users: " + limit)
+                : Optional.empty();
+    }
+
     private static Optional<String> health(Target target, int share) {
         Verdict verdict = target.verdict();
         if (target.unhealthy()) {
             return Optional.of(target + " is unhealthy ("
                     + verdict.cause().map(FailureClass::word).orElse("failing") + "): " + verdict.reason());
+        }
+        if (share > 0 && target.usable() && target.regionalOutage().isPresent()) {
+            return Optional.of(target + " is down in some regions (" + target.healthInNumbers() + ")");
         }
         String users = share == 0
                 ? (target.heldBp() == 0 ? " has no users" : " loses its users")

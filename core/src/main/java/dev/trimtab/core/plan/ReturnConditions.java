@@ -662,6 +662,10 @@ final class ReturnConditions {
             return Optional.of((left instanceof TargetState.Out ? target + " is out" : away)
                     + ", and its users do not return: " + target.endOfContract());
         }
+        if (over(left) && situation.oneAnswer() && !target.remembered().afterFault()) {
+            return Guard.when(
+                    Goals.of(situation).fullBp(target) > 0, () -> target + " will get all users" + waiting(waitsFor()));
+        }
         if (over(left)) {
             String due = left.returnsAt().flatMap(situation::pending).isPresent()
                     ? " may return early, because the other targets fail more or are far slower"

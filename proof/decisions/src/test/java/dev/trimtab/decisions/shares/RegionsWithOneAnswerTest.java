@@ -30,6 +30,14 @@ class RegionsWithOneAnswerTest {
             edge a weight=60
             edge b weight=40
             """;
+    private static final String SMALL_B = """
+            region default 95%
+            region de 5%
+            provider dns1 rfc2136
+            edge a weight=60
+            edge b weight=40 capacity=30%
+            end 20m
+            """;
     private static final String SMALL_DE = """
             region default 60%
             region de 20%
@@ -336,6 +344,58 @@ class RegionsWithOneAnswerTest {
 
         assertThat(answers(events)).containsExactly("a", "b");
         assertThat(answers(events + "12m fail b 100% *")).containsExactly("a", "b", "a");
+    }
+
+    @Test
+    void a_cdn_that_is_down_for_few_users_relieves_a_large_overload() {
+        assertThat(answersIn(SMALL_B + "5m fail a 100% *\n8m fail a 0% default"))
+                .containsExactly("a", "b", "a");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, b", "20, a"})
+    void a_failover_counts_the_errors_of_its_destination_together_with_its_overload(int errors, String last) {
+        String text = A_DOWN_IN_DE.replace("1m fail", "10m fail")
+                + "edge b weight=40 capacity=55%%\n2m fail b %d%% *".formatted(errors);
+
+        assertThat(answersIn(text)).endsWith(last);
+    }
+
+    @Test
+    void the_reason_names_the_capacity_that_overrules_a_weight() {
+        assertThat(lastReason(SMALL_B + "5m weight b 90"))
+                .contains("b has a higher weight, but no room for all users: capacity of b (30.0 %)");
+    }
+
+    @Test
+    void the_reason_names_an_outage_that_users_stay_with() {
+        assertThat(lastReason(SMALL_B + "5m fail a 100% de"))
+                .contains("a is down in some regions (5 % of all requests fail at a)");
+    }
+
+    @Test
+    void users_do_not_follow_the_demand_to_a_cdn_that_is_down_for_some() {
+        assertThat(answersIn(SMALL_B.replace("weight=40", "weight=90") + """
+                        0m demand 20%
+                        1m fail a 100% de
+                        10m demand 100%
+                        13m demand 20%
+                        16m demand 100%
+                        """)).containsExactly("a", "b", "a", "b");
+    }
+
+    @Test
+    void the_reason_promises_a_return_only_if_one_will_come() {
+        String drained = "settings default failback=window windowFrom=200 windowTo=220\n"
+                + SMALL_B.replace(" capacity=30%", "") + "7m drain d a * until 12m\n";
+
+        assertThat(lastReason(drained)).contains("a will get all users, waiting for the failback window");
+        assertThat(run(drained + "6m weight a 10").why())
+                .noneMatch(why -> why.text().contains("failback window"));
+    }
+
+    private static String lastReason(String text) {
+        return run(text).why().getLast().text();
     }
 
     private static List<String> answersUntil30m(String events) {
