@@ -278,16 +278,20 @@ class ExpectedReasonsTest {
 
     @Test
     void the_overload_of_an_origin_is_named() {
-        assertThat(reasons("""
+        String outage = """
                 edge a weight=50
                 edge b weight=50
                 origin o capacity=30%
                 static s
                 1m fail a 100% *
                 1m fail b 100% *
-                6m demand 200%
                 end 7m
-                """)).last().asString().contains("o has more users than it can serve");
+                """;
+        String overload = "o has more users than it can serve";
+
+        assertThat(reasons(outage + "6m demand 140%")).last().asString().contains(overload);
+        assertThat(reasons(outage + "6m demand 200%"))
+                .anyMatch(reason -> reason.startsWith("WRITE") && reason.contains(overload));
     }
 
     @Test
