@@ -10,6 +10,8 @@ import dev.trimtab.core.name.ProviderId;
 import dev.trimtab.core.name.RegionId;
 import dev.trimtab.core.name.Shares;
 import dev.trimtab.core.port.DnsProvider;
+import dev.trimtab.core.records.Snapshot;
+import dev.trimtab.core.spec.Answer;
 import dev.trimtab.core.spec.Automation;
 import dev.trimtab.core.spec.FailureClass;
 import dev.trimtab.core.spec.LimitsSpec;
@@ -17,6 +19,7 @@ import dev.trimtab.core.sync.SyncStatus;
 import dev.trimtab.core.verify.ServerAnswer;
 import dev.trimtab.fake.FakeDnsProvider;
 import dev.trimtab.operations.fake.MemoryReplacedRecords;
+import dev.trimtab.operations.status.ActiveProblems;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -137,6 +140,30 @@ class AdoptionDuringOutageTest {
         assertThat(observed.view().publication().orElseThrow().plan().shares().values())
                 .containsExactly(all(World.B));
         assertThat(observed.view().syncStatuses().get(World.DNS).state()).isEqualTo(SyncStatus.State.IN_SYNC);
+    }
+
+    @ParameterizedTest
+    @EnumSource(Automation.class)
+    void the_status_counts_the_users_whose_resolvers_still_have_the_old_records(Automation mode) {
+        World site = new World();
+        site.configure(mode);
+        Answer edgeA =
+                World.spec(mode).names().get(World.WWW).targets().getFirst().answer();
+        site.provider.putForeign(World.WWW, "www CNAME edge-a", new Snapshot.HeldAnswer(edgeA, Shares.WHOLE));
+        site.fail(World.A, FailureClass.STATUS);
+        site.run(Duration.ofSeconds(20));
+
+        adopt(site);
+        site.run(Duration.ofSeconds(2));
+
+        assertThat(errorsBp(site)).isGreaterThan(Shares.WHOLE / 2);
+        site.run(Duration.ofMinutes(5));
+        assertThat(errorsBp(site)).isZero();
+    }
+
+    private static int errorsBp(World world) {
+        return ActiveProblems.errorsBp(world.loop().view().orElseThrow(), world.now)
+                .getOrDefault(World.WWW, 0);
     }
 
     private static Shares all(CdnId cdn) {

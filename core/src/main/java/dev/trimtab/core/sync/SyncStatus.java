@@ -62,7 +62,11 @@ public record SyncStatus(
      * @param ttl how long resolvers keep them
      * @param since when they were first read
      */
-    public record Others(Writer writer, Optional<Plan> shares, Duration ttl, Instant since) {}
+    public record Others(Writer writer, Optional<Plan> shares, Duration ttl, Instant since) {
+        Expiring replacedAt(Instant now) {
+            return new Expiring(Writer.ANOTHER, shares, ttl, now);
+        }
+    }
 
     /** Who wrote records. */
     public enum Writer {
@@ -188,8 +192,7 @@ public record SyncStatus(
      * @param now when that was read; until then, another writer's records may have answered
      */
     SyncStatus holds(RecordSet set, Instant at, Instant now) {
-        SyncStatus last = others.map(old -> replaces(new Expiring(Writer.ANOTHER, old.shares(), old.ttl(), now)))
-                .orElse(this);
+        SyncStatus last = others.map(old -> replaces(old.replacedAt(now))).orElse(this);
         boolean another = last.held.isPresent() && !last.held.get().mark().equals(set.mark());
         return last.records(
                         Optional.of(set),
@@ -212,7 +215,7 @@ public record SyncStatus(
                         remembered(Stream.concat(ours, Stream.of(old)), old.lastAnsweredAt()),
                         acceptedAt,
                         Optional.empty())
-                .answeringOurs();
+                .others(Optional.empty());
     }
 
     /** For operators: resolvers may also have these records, which were replaced before this controller started. */
@@ -367,13 +370,16 @@ public record SyncStatus(
 
     /** Records that are not those of the plan answer these shares. */
     SyncStatus answering(Writer writer, Optional<Plan> shares, Duration ttl, Instant now) {
-        return others(Optional.of(
-                new Others(writer, shares, ttl, others.map(Others::since).orElse(now))));
+        Instant since = others.map(Others::since).orElse(now);
+        boolean same = others.filter(old -> old.shares().equals(shares)).isPresent();
+        return (same ? this : answeringOurs(now)).others(Optional.of(new Others(writer, shares, ttl, since)));
     }
 
-    /** No other writer's records answer. */
-    SyncStatus answeringOurs() {
-        return others(Optional.empty());
+    /** No other writer's records answer. Resolvers keep those that did until now. */
+    SyncStatus answeringOurs(Instant now) {
+        Stream<Expiring> gone = others.map(old -> old.replacedAt(now)).stream();
+        return records(held, replaced, remembered(gone, now), acceptedAt, verification)
+                .others(Optional.empty());
     }
 
     private SyncStatus others(Optional<Others> found) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.trimtab.core.control.World;
 import dev.trimtab.core.name.HostName;
 import dev.trimtab.core.name.Shares;
+import dev.trimtab.core.plan.Plan;
 import dev.trimtab.core.records.Generation;
 import dev.trimtab.core.records.OwnershipMark;
 import dev.trimtab.core.records.RecordSet;
@@ -63,6 +64,19 @@ class SyncStatusTest {
                 .containsExactly(NOW.plusSeconds(70), NOW.plusSeconds(20).plus(HOUR));
         assertThat(until(status.holds(set(2), NOW.plusSeconds(20), NOW.plus(Duration.ofHours(2)))))
                 .isEmpty();
+    }
+
+    @Test
+    void records_of_another_writer_are_remembered_when_they_change_or_are_deleted() {
+        Optional<Plan> toA = Optional.of(set(1).plan());
+        SyncStatus first = SyncStatus.unknown(World.DNS).answering(SyncStatus.Writer.ANOTHER, toA, HOUR, NOW);
+        Instant later = NOW.plusSeconds(10);
+
+        assertThat(until(first.answering(SyncStatus.Writer.ANOTHER, toA, HOUR, later)))
+                .isEmpty();
+        assertThat(until(first.answering(SyncStatus.Writer.ANOTHER, Optional.empty(), HOUR, later)))
+                .containsExactly(later.plus(HOUR));
+        assertThat(until(first.answeringOurs(later))).containsExactly(later.plus(HOUR));
     }
 
     @Test

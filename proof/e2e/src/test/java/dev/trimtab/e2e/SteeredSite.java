@@ -231,7 +231,7 @@ final class SteeredSite implements AutoCloseable {
             }
             assertThat(most).as(sentence).isPositive();
         } else if (sentence.contains("DNS sends no user there")) {
-            // Caches may keep an answer from before a takeover.
+            assertThat(errors(seen.getLast().answers())).as(sentence).isLessThan(ABOUT);
             for (String target : answers().keySet()) {
                 assertThat(status(target)).as(sentence).isEqualTo(200);
             }
