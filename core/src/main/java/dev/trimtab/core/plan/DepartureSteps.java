@@ -284,12 +284,10 @@ record DepartureSteps(
                 .findFirst();
     }
 
-    /** Compares a target with an overloaded one, whose own errors add to its excess. A few lucky probes must not hide these. */
+    /** Compares a target with an overloaded one, whose own errors add to its excess. */
     private Optional<String> notProvenWorse(Target from, CapacityLimits.Limit limit, double excess) {
         Target to = situation.target(from.region(), limit.cdn());
-        double errors = Math.max(
-                to.showsErrors() ? to.failureRatio() : 0,
-                to.verdict().evidence().trimmed().ratio());
+        double errors = to.lastingFailureRatio();
         double failing = excess + (1 - excess) * errors;
         return Guard.when(
                 !from.failsMorePagesThan(failing),
@@ -321,7 +319,7 @@ record DepartureSteps(
     private Optional<String> partWaits(Target from, Plan base, Allocation allocation) {
         int movedBp = base.in(from.region()).movedTo(allocation.shares(from.region()));
         if (allocation.heldBp(from) > from.shareIn(base)) {
-            // A sorry page gains users whose room goes to other regions, see FullOrigin. Those regions decide when.
+            // Only a sorry page gains users while others want to leave it: they give their room to other regions, which decide when.
             return Optional.empty();
         }
         // Otherwise users of a slow CDN would go back and forth with every small change of demand.

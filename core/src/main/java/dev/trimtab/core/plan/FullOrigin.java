@@ -58,7 +58,7 @@ record FullOrigin(Situation situation, Refused refused, BiConsumer<RegionId, Str
 
     /**
      * Whether an edge serves enough more users with the same room, now or once its cache is warm. A cold one serves no fewer than the origin, and
-     * only users warm it quickly. But it must have worked for five minutes: after a relapse, its region would keep the room.
+     * only users warm it quickly. But if users have left it, it must have worked for five minutes: after a relapse, its region would keep the room.
      */
     private static boolean spares(Limit origin, Target edge) {
         boolean warmsUp = !edge.warmEdge() && (edge.in() || edge.returns().worksAgain());

@@ -51,7 +51,7 @@ record Overflow(Situation situation, RegionId region, Planner.Refused refused) {
     }
 
     /**
-     * The last choice for the excess of an origin that has half as many users again as it can serve. All CDNs depend on it. With a smaller
+     * The last choice for the excess of an origin that has 50 % more users than it can serve. All CDNs depend on it. With a smaller
      * excess, the page might cost more than the errors, and users would follow every change of demand.
      */
     static Ranking sorryPages(Target full, Planner.Refused refused) {

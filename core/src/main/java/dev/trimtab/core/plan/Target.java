@@ -297,6 +297,13 @@ record Target(Situation situation, RegionId region, CdnId cdn) {
                 .orElse((recovered ? evidence.fresh() : evidence.present()).ratio());
     }
 
+    /** The same for users who would stay for long. A few lucky probes hide no errors here, and one failed probe proves none. */
+    double lastingFailureRatio() {
+        return Math.max(
+                showsErrors() ? failureRatio() : 0,
+                verdict().evidence().trimmed().ratio());
+    }
+
     /** The part of its pages that may fail at present. Each failed probe counts as one of a page, because cached objects may pass. */
     double failingPages() {
         double pages = applicationProbesRatio();

@@ -147,9 +147,8 @@ class ProfileKeysTest {
     }
 
     private String idOf(String profile) {
-        return found(variables("AWS_PROFILE", profile)) instanceof Result.Success(AccessKey keys)
-                ? keys.accessKey()
-                : "";
+        Result<AccessKey> reading = found(variables("AWS_PROFILE", profile));
+        return reading instanceof Result.Success(AccessKey keys) ? keys.accessKey() : reading.toString();
     }
 
     private String problemOf(String profile) {
