@@ -3,6 +3,7 @@ package dev.trimtab.core.plan;
 import dev.trimtab.core.plan.CapacityLimits.Limit;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
@@ -65,8 +66,7 @@ record RoomMakers(Situation situation, Function<Target, Ranking> destinations, U
                     .filter(users -> limit.appliesTo(users.source()))
                     .toList();
             left = leaving.isEmpty() ? left : makeRoom(allocation, left, limit, leaving.stream());
-            Stream<Users> own = targetsOf(limit).map(full -> usersOf(allocation, full));
-            left = makeRoom(allocation, left, limit, own.map(movable));
+            left = byOwnUsers(allocation, left, limit);
             if (limit.origin() && !left.isEmpty()) {
                 left = makeRoom(
                         allocation,
@@ -78,8 +78,22 @@ record RoomMakers(Situation situation, Function<Target, Ranking> destinations, U
         return left;
     }
 
+    /** Regions with a faultless edge in use make room first. In the others, users would cut a hold-down short or go to an origin. */
+    private List<Users> byOwnUsers(Allocation allocation, List<Users> waiting, Limit limit) {
+        Predicate<Target> harmless = to -> to.edge() && to.in() && to.faultless();
+        List<Users> own = usersUnder(allocation, limit).toList();
+        List<Users> left = own.stream().flatMap(users -> users.to().all()).allMatch(harmless)
+                ? waiting
+                : makeRoom(allocation, waiting, limit, own.stream().map(users -> users.onlyTo(harmless)));
+        return makeRoom(allocation, left, limit, usersUnder(allocation, limit));
+    }
+
     private Stream<Target> targetsOf(Limit limit) {
         return limit.regions().stream().map(region -> situation.target(region, limit.cdn()));
+    }
+
+    private Stream<Users> usersUnder(Allocation allocation, Limit limit) {
+        return targetsOf(limit).map(full -> usersOf(allocation, full)).map(movable);
     }
 
     private Users usersOf(Allocation allocation, Target full) {
@@ -99,6 +113,9 @@ record RoomMakers(Situation situation, Function<Target, Ranking> destinations, U
 
     /** Moves the smallest part of the others that helps the waiting users most. Returns those who still wait. */
     private static List<Users> makeRoom(Allocation allocation, List<Users> waiting, Limit limit, Stream<Users> others) {
+        if (waiting.isEmpty()) {
+            return waiting;
+        }
         CapacityLimits limits = allocation.limits();
         List<Users> elsewhere = waiting.stream()
                 .filter(users -> !limit.appliesTo(users.source()))

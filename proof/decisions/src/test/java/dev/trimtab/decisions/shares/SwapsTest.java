@@ -73,4 +73,21 @@ class SwapsTest {
                 end 8m
                 """)).hasSizeGreaterThan(2).allMatch(shares -> shares.getOrDefault("a", 0) <= 5_000);
     }
+
+    @Test
+    void a_region_in_a_hold_down_makes_no_room_if_another_one_can() {
+        String events = """
+                region de 30%
+                region jp 20%
+                edge a weight=50
+                edge b weight=50 capacity=70%
+                2m fail a 100% de
+                4m fail a 0% de
+                6m fail a 100% jp
+                end 10m
+                """;
+
+        assertThat(lastSharesIn("jp", events)).containsOnlyKeys("b");
+        assertThat(lastSharesIn("de", events)).containsOnlyKeys("b");
+    }
 }
