@@ -24,6 +24,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 
 /**
@@ -548,6 +549,15 @@ public final class CapacityLimits {
                     .sum();
             return limit.load(situation.published()) + more <= limit.limitBp() * GIVEN_UP_TO;
         });
+    }
+
+    /** Whether an edge could have these shares, one for each region, within the limits that apply to it here. */
+    boolean roomForShares(Target edge, ToIntFunction<Target> shareBp) {
+        return of(edge).stream()
+                .allMatch(limit -> edge.inAllRegions()
+                                .mapToDouble(there -> shareBp.applyAsInt(there) * limit.cost(there))
+                                .sum()
+                        <= limit.limitBp() * GIVEN_UP_TO);
     }
 
     /** The load that targets get above their limits, without cache misses. */

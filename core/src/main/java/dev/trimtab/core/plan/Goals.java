@@ -73,7 +73,7 @@ final class Goals {
                 return room;
             }
             List<Target> first = users.to().best();
-            if (first.stream().anyMatch(Goals::takesAnyShare)) {
+            if (first.stream().anyMatch(to -> limits.of(to).isEmpty() && takesDisplacedUsers(to))) {
                 first.stream().filter(to -> !limits.of(to).isEmpty()).forEach(capped::add);
             }
         }
@@ -136,7 +136,7 @@ final class Goals {
                 && to.heldBp() < to.configuredBp()
                 && limits.full(to)
                 && (to.in() || to.returns().stuck())
-                && to.others().anyMatch(Goals::takesAnyShare);
+                && to.others().anyMatch(Goals::takesDisplacedUsers);
     }
 
     /** Whether a target in use cannot take the users of an origin or a standby, and the others can. */
@@ -159,7 +159,8 @@ final class Goals {
                 target.heldBp() < target.configuredBp() && situation.limits().full(target);
         return (!target.healthy() || aloneWithErrors || SignalGate.limitUnknown(target) || full)
                 && !others.isEmpty()
-                && others.stream().allMatch(other -> other.heldBp() >= other.configuredBp() && takesAnyShare(other));
+                && others.stream()
+                        .allMatch(other -> other.heldBp() >= other.configuredBp() && takesDisplacedUsers(other));
     }
 
     /** Users on an origin would wait as long as this target is degraded. So a limited or slow edge may take them, too. */
@@ -172,13 +173,21 @@ final class Goals {
                                 && other.canEmptyOrigins());
     }
 
-    /** An edge with a limit does not: its room may be needed in another region. */
-    private static boolean takesAnyShare(Target to) {
+    /** Whether an edge can take all users of origins and standbys. With a limit, it must still have room for its weight in every region. */
+    private static boolean takesDisplacedUsers(Target to) {
         return to.readyForMore()
                 && to.edge()
                 && to.in()
                 && !to.ending()
-                && to.situation().limits().of(to).isEmpty();
+                && to.situation().limits().roomForShares(to, Goals::withDisplacedUsersBp);
+    }
+
+    private static int withDisplacedUsersBp(Target edge) {
+        int displaced = edge.others()
+                .filter(from -> from.standsIn() && !edge.leaving())
+                .mapToInt(Target::heldBp)
+                .sum();
+        return Math.max(edge.configuredBp(), edge.heldBp() + displaced);
     }
 
     /**

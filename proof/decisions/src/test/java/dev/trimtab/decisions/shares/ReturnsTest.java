@@ -461,6 +461,21 @@ class ReturnsTest {
                 """)).doesNotContainKey("o");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"origin o capacity=20%", "edge o weight=0 capacity=20%"})
+    void a_limit_that_is_never_reached_keeps_no_users_on_an_origin_or_a_standby(String spare) {
+        assertThat(lastSharesIn("de", spare + """
+
+                region de 30%
+                region jp 20%
+                edge a weight=50 capacity=70%
+                edge b weight=50 capacity=65%
+                2m fail a 100% *
+                8m fail a 0% de
+                end 1h
+                """)).containsOnlyKeys("a", "b");
+    }
+
     @Test
     void users_who_are_always_on_the_origin_do_not_take_the_room_of_a_region_with_a_short_outage() {
         assertThat(lastSharesIn("default", """
