@@ -44,7 +44,7 @@ public final class PlanReasons {
                     .writablePin(region)
                     .map(pin -> pinned(situation, region, pin))
                     .orElseGet(() -> of(situation, region, shares, notes.getOrDefault(region, List.of())));
-            all.put(region, ofRegion.isEmpty() ? List.of(byWeight(situation, plan)) : ofRegion);
+            all.put(region, ofRegion.isEmpty() ? List.of(byWeight(situation, plan, region)) : ofRegion);
         });
         return new Plan(plan.name(), plan.shares(), all);
     }
@@ -63,14 +63,19 @@ public final class PlanReasons {
                 .toList();
     }
 
-    /** Says so when the configured shares would exceed a capacity. A provider with one answer never has them. */
-    private static String byWeight(Situation situation, Plan plan) {
-        TreeMap<RegionId, Shares> configured = new TreeMap<>(plan.shares());
-        configured.replaceAll(
-                (region, shares) -> situation.name().configuredShares(region).orElse(shares));
+    /**
+     * Says so when the configured shares would exceed a capacity: in all regions, or in this one beside what the others have. A provider
+     * with one answer never has them.
+     */
+    private static String byWeight(Situation situation, Plan plan, RegionId region) {
+        TreeMap<RegionId, Shares> shares = new TreeMap<>(plan.shares());
+        shares.replaceAll(
+                (each, planned) -> situation.name().configuredShares(each).orElse(planned));
+        Plan everywhere = new Plan(plan.name(), shares);
         boolean fits = situation.oneAnswer()
-                || configured.equals(plan.shares())
-                || situation.limits().suffice(new Plan(plan.name(), configured));
+                || Stream.of(everywhere, plan.with(region, everywhere.in(region)))
+                        .allMatch(configured -> configured.sameSharesAs(plan)
+                                || situation.limits().suffice(configured));
         return fits ? CONFIGURED : CONFIGURED + ", as far as capacities allow";
     }
 

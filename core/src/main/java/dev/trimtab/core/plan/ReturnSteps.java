@@ -71,7 +71,18 @@ record ReturnSteps(Situation situation, CapacityLimits limits, Goals goals, BiCo
                 growing.stream().filter(to -> to.shareIn(plan) > to.heldBp()).toList(),
                 to -> to + " returns in steps, this step to " + Shares.percent(to.shareIn(plan)) + " of "
                         + Shares.percent(goals.fullBp(to)) + asks);
+        noteOtherRegions(base, plan, growing);
         return Proposal.of(situation, Why.RETURN, base, plan, begins);
+    }
+
+    /** While a target is away, its state would otherwise be the only reason for a move between the others. */
+    private void noteOtherRegions(Plan base, Plan step, List<Target> growing) {
+        situation.regions().stream()
+                .filter(region -> !step.in(region).equals(base.in(region))
+                        && !situation.probed(region).allMatch(Target::in)
+                        && growing.stream().noneMatch(to -> to.region().equals(region)))
+                .forEach(region -> notes.accept(
+                        region, "users follow weights and capacities, together with a return in another region"));
     }
 
     /** An overloaded CDN gets no users back. One in its reserve does if others leave it, or if the goal needs the reserve. */

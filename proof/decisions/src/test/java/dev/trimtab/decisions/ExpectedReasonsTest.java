@@ -582,4 +582,38 @@ class ExpectedReasonsTest {
                 .asString()
                 .contains("a loses its users");
     }
+
+    @Test
+    void a_move_beyond_the_weights_names_the_capacities() {
+        assertThat(reasons("""
+                region de 30%
+                edge a weight=50
+                edge b weight=50 capacity=60%
+                origin o capacity=20%
+                2m fail a 100% *
+                8m fail a 0% de
+                end 40m
+                """))
+                .filteredOn(reason -> reason.startsWith("WRITE REBALANCE"))
+                .last()
+                .asString()
+                .contains("(configured weights, as far as capacities allow)");
+    }
+
+    @Test
+    void a_move_that_goes_with_the_return_in_another_region_says_so() {
+        assertThat(reasons("""
+                region de 30%
+                edge a weight=50 capacity=60%
+                edge b weight=30 capacity=50%
+                edge c weight=20 capacity=40%
+                2m fail a 100% *
+                6m fail a 0% de
+                end 30m
+                """))
+                .filteredOn(reason -> reason.startsWith("WRITE RETURN"))
+                .first()
+                .asString()
+                .contains("default: ", "together with a return in another region");
+    }
 }
