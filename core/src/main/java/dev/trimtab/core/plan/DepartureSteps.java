@@ -319,7 +319,7 @@ record DepartureSteps(
     private Optional<String> partWaits(Target from, Plan base, Allocation allocation) {
         int movedBp = base.in(from.region()).movedTo(allocation.shares(from.region()));
         if (allocation.heldBp(from) > from.shareIn(base)) {
-            // Only a sorry page gains users while others want to leave it: they give their room to other regions, which decide when.
+            // A sorry page that gains users does not pause. If their room goes to other regions, those decide when.
             return Optional.empty();
         }
         // Otherwise users of a slow CDN would go back and forth with every small change of demand.
