@@ -268,10 +268,15 @@ record ReturnSteps(Situation situation, CapacityLimits limits, Goals goals, BiCo
         return fit.by().filter(by -> base.moved(whole) * fit.part() < Goals.MORE_BP);
     }
 
-    /** Whether a step loads such a limit, without letting clearly more of these users leave. */
+    /**
+     * Whether a step takes room that users of failing targets wait for, without letting clearly more of them leave. The first percent for a
+     * better cache may: the origin gets room only that way.
+     */
     private boolean takesAwaitedRoom(Plan base, Plan step) {
         Goals.Stuck now = goals.stuck(base);
-        return now.limits().stream().anyMatch(limit -> limit.load(step) > limit.load(base) + CapacityLimits.ROUNDING_BP)
+        return now.limits().stream()
+                        .filter(limit -> limit.load(step) > limit.load(base) + CapacityLimits.ROUNDING_BP)
+                        .anyMatch(limit -> !limit.origin() || !limits.warmsBetterCaches(base, step))
                 && goals.stuck(step).bp() > now.bp() - Goals.MORE_BP;
     }
 

@@ -485,4 +485,19 @@ class ColdCachesTest {
                 end 32m
                 """)).containsKey("b");
     }
+
+    @Test
+    void a_return_warms_the_better_cache_while_users_of_a_dead_cdn_wait_for_room_at_the_origin() {
+        assertThat(lastSharesIn("us", """
+                region de 30%
+                region us 20%
+                edge a weight=50 warm=95% cold=40%
+                edge b weight=50 warm=80% cold=30%
+                origin o capacity=17%
+                5m fail a 100% de
+                15m fail a 100% us
+                20m fail a 0% de
+                end 75m
+                """)).containsOnlyKeys("b");
+    }
 }
