@@ -121,17 +121,18 @@ record Overloads(Situation situation, Goals goals, CapacityLimits limits, Capaci
             return inSomeRegions.get();
         }
         Plan relieved = smallestRelief(refused, plan, recovered);
-        Refused withoutOrigins = refused;
+        Refused withoutWorse = refused;
         for (Target to : gaining(plan, relieved)) {
-            if (!to.edge() && to.weight() == 0) {
-                withoutOrigins = withoutOrigins.with(to.region(), List.of(to.cdn()));
+            if (to.edge() ? !to.faultless() : to.weight() == 0) {
+                withoutWorse = withoutWorse.with(to.region(), List.of(to.cdn()));
             }
         }
-        if (withoutOrigins.equals(refused)) {
+        if (withoutWorse.equals(refused)) {
             return relieved;
         }
-        // No region sends users to an origin if other regions can end the overload with faultless edges.
-        return byFaultlessEdges(withoutOrigins, plan, recovered).orElse(relieved);
+        // No region sends users to an origin, errors or latency if other regions can end the overload with faultless
+        // edges.
+        return byFaultlessEdges(withoutWorse, plan, recovered).orElse(relieved);
     }
 
     /**

@@ -835,4 +835,19 @@ class OverloadsTest {
 
         assertThat(share > 100).isEqualTo(relieves);
     }
+
+    @Test
+    void no_region_relieves_an_overload_with_a_slow_cdn_if_another_one_can_with_a_fast_one() {
+        String events = """
+                region de 50%
+                edge a weight=50
+                edge b weight=50 capacity=70%
+                5m slow a 800% de
+                20m demand 130%
+                end 21m
+                """;
+
+        assertThat(lastSharesIn("de", events)).containsEntry("a", 2_500);
+        assertThat(lastSharesIn("default", events).get("b")).isLessThan(3_300);
+    }
 }
