@@ -400,6 +400,11 @@ public final class CapacityLimits {
         return limits.stream().filter(limit -> limit.appliesTo(target)).toList();
     }
 
+    /** Whether the users of a target count for any limit, if only with their cache misses. */
+    boolean count(Target target) {
+        return sharedBy(target, target);
+    }
+
     /** Whether the users of both targets count for the same limit. */
     boolean sharedBy(Target one, Target other) {
         return limits.stream().anyMatch(limit -> limit.cost(one) > 0 && limit.cost(other) > 0);

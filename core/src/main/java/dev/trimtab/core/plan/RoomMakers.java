@@ -3,7 +3,6 @@ package dev.trimtab.core.plan;
 import dev.trimtab.core.plan.CapacityLimits.Limit;
 import java.util.List;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
@@ -80,11 +79,14 @@ record RoomMakers(Situation situation, Function<Target, Ranking> destinations, U
 
     /** Regions with a faultless edge in use make room first. In the others, users would cut a hold-down short or go to an origin. */
     private List<Users> byOwnUsers(Allocation allocation, List<Users> waiting, Limit limit) {
-        Predicate<Target> harmless = to -> to.edge() && to.in() && to.faultless();
         List<Users> own = usersUnder(allocation, limit).toList();
-        List<Users> left = own.stream().flatMap(users -> users.to().all()).allMatch(harmless)
+        List<Users> left = own.stream().flatMap(users -> users.to().all()).allMatch(Target::faultlessEdgeInUse)
                 ? waiting
-                : makeRoom(allocation, waiting, limit, own.stream().map(users -> users.onlyTo(harmless)));
+                : makeRoom(
+                        allocation,
+                        waiting,
+                        limit,
+                        own.stream().map(users -> users.onlyTo(Target::faultlessEdgeInUse)));
         return makeRoom(allocation, left, limit, usersUnder(allocation, limit));
     }
 

@@ -21,7 +21,7 @@ record ScarceRoom(Situation situation, Allocation allocation) {
 
     /** Moves users of failed targets. Only those without other room get a failing edge or a sorry page. Returns those who stay. */
     List<Users> failOver(List<Users> leaving, Function<Target, Ranking> others) {
-        List<Users> all = warmestFirst(leaving);
+        List<Users> all = warmestFirst(unlimitedFirst(leaving));
         return byPriority(
                 all, users -> priority(users, all), ScarceRoom::toWorkingTargets, new RoomMakers(situation, others));
     }
@@ -94,6 +94,32 @@ record ScarceRoom(Situation situation, Allocation allocation) {
 
     private List<Limit> origins() {
         return allocation.limits().ofOrigins();
+    }
+
+    /**
+     * The same users with edges that count for no limit as their first choice among equals, if clearly more users of other regions then get
+     * a faultless edge. Otherwise all regions would divide the room, although only some need it.
+     */
+    private List<Users> unlimitedFirst(List<Users> all) {
+        CapacityLimits limits = allocation.limits();
+        if (all.size() < 2 || limits.none()) {
+            return all;
+        }
+        List<Users> sorted = all.stream()
+                .map(users -> users.preferring(
+                        to -> users.to().best().contains(to) && to.faultlessEdgeInUse() && !limits.count(to)))
+                .toList();
+        return !sorted.equals(all) && withoutFaultlessEdgeBp(sorted) <= withoutFaultlessEdgeBp(all) - Goals.MORE_BP
+                ? sorted
+                : all;
+    }
+
+    private int withoutFaultlessEdgeBp(List<Users> all) {
+        return Users.sum(allocation
+                .copy()
+                .move(all.stream()
+                        .map(users -> users.onlyTo(to -> to.edge() && to.faultless()))
+                        .toList()));
     }
 
     /**

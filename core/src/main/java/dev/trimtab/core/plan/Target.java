@@ -393,6 +393,10 @@ record Target(Situation situation, RegionId region, CdnId cdn) {
         return healthy() && !anySignOfErrors();
     }
 
+    boolean faultlessEdgeInUse() {
+        return edge() && in() && faultless();
+    }
+
     /** Whether it is faultless, and its recent probes show no errors either. */
     boolean faultlessByAllProbes() {
         return faultless() && !TargetComparison.hasErrors(verdict());

@@ -703,4 +703,19 @@ class FailoversTest {
                 end 7m
                 """)).isEqualTo(Map.of("a", 3_000, "c", 7_000));
     }
+
+    @Test
+    void regions_with_an_unlimited_cdn_leave_the_room_of_a_limited_one_to_a_region_without_that_choice() {
+        assertThat(lastSharesIn("de", """
+                region de 30%
+                region us 20%
+                edge a weight=40
+                edge b weight=40 capacity=60%
+                edge c weight=20
+                origin o capacity=20%
+                5m fail c 100% de
+                10m fail a 100% *
+                end 15m
+                """)).containsOnlyKeys("b");
+    }
 }
