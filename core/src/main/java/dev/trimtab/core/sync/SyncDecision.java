@@ -241,7 +241,7 @@ record SyncDecision(
                 ? new Next.Wait(
                         drifted(change)
                                 ? answering(wait.after(), change.from())
-                                : wait.after().answeringOurs(now),
+                                : wait.after().othersEnded(now),
                         wait.events())
                 : next;
     }

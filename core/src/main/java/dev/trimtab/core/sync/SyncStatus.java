@@ -206,16 +206,26 @@ public record SyncStatus(
     /** Something else than the held records was answered until now, and is being replaced. */
     SyncStatus replaces(Expiring old) {
         Instant since = others.map(Others::since).orElse(old.lastAnsweredAt());
-        Stream<Expiring> ours = Stream.concat(
-                held.or(() -> replaced).map(records -> Expiring.ours(records, since)).stream(),
-                held.isPresent() ? earlier(since) : Stream.empty());
         return records(
                         Optional.empty(),
                         Optional.empty(),
-                        remembered(Stream.concat(ours, Stream.of(old)), old.lastAnsweredAt()),
+                        remembered(Stream.concat(oursUntil(since), Stream.of(old)), old.lastAnsweredAt()),
                         acceptedAt,
                         Optional.empty())
                 .others(Optional.empty());
+    }
+
+    /** Like {@link #expiring}, with our own records if another writer has replaced them. */
+    public List<Expiring> expiringWithOurs() {
+        return others.map(found -> remembered(oursUntil(found.since()), Instant.MIN))
+                .orElse(expiring);
+    }
+
+    /** Our last records, if they were replaced at this time, and those before them. */
+    private Stream<Expiring> oursUntil(Instant end) {
+        return Stream.concat(
+                held.isPresent() ? earlier(end) : Stream.empty(),
+                held.or(() -> replaced).map(records -> Expiring.ours(records, end)).stream());
     }
 
     /** For operators: resolvers may also have these records, which were replaced before this controller started. */
@@ -371,12 +381,14 @@ public record SyncStatus(
     /** Records that are not those of the plan answer these shares. */
     SyncStatus answering(Writer writer, Optional<Plan> shares, Duration ttl, Instant now) {
         Instant since = others.map(Others::since).orElse(now);
-        boolean same = others.filter(old -> old.shares().equals(shares)).isPresent();
-        return (same ? this : answeringOurs(now)).others(Optional.of(new Others(writer, shares, ttl, since)));
+        boolean same = others.filter(
+                        old -> old.shares().equals(shares) && old.ttl().equals(ttl))
+                .isPresent();
+        return (same ? this : othersEnded(now)).others(Optional.of(new Others(writer, shares, ttl, since)));
     }
 
-    /** No other writer's records answer. Resolvers keep those that did until now. */
-    SyncStatus answeringOurs(Instant now) {
+    /** Another writer's records no longer answer, but resolvers keep them for their TTL. */
+    SyncStatus othersEnded(Instant now) {
         Stream<Expiring> gone = others.map(old -> old.replacedAt(now)).stream();
         return records(held, replaced, remembered(gone, now), acceptedAt, verification)
                 .others(Optional.empty());

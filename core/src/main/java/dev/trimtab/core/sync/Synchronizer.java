@@ -456,7 +456,7 @@ public final class Synchronizer {
                 Optional<Publication> ours = ourPlan(name, held);
                 Instant now = ports.now();
                 state.update(before -> ours.isPresent() || held.answersNothing()
-                        ? before.read().answeringOurs(now)
+                        ? before.read().othersEnded(now)
                         : before.read()
                                 .answering(
                                         SyncStatus.Writer.ANOTHER,

@@ -76,7 +76,21 @@ class SyncStatusTest {
                 .isEmpty();
         assertThat(until(first.answering(SyncStatus.Writer.ANOTHER, Optional.empty(), HOUR, later)))
                 .containsExactly(later.plus(HOUR));
-        assertThat(until(first.answeringOurs(later))).containsExactly(later.plus(HOUR));
+        assertThat(until(first.answering(SyncStatus.Writer.ANOTHER, toA, Duration.ofMinutes(1), later)))
+                .containsExactly(later.plus(HOUR));
+        assertThat(until(first.othersEnded(later))).containsExactly(later.plus(HOUR));
+    }
+
+    @Test
+    void our_records_are_older_than_the_first_of_two_foreign_ones() {
+        SyncStatus status = SyncStatus.unknown(World.DNS)
+                .holds(set(1), NOW)
+                .answering(SyncStatus.Writer.ANOTHER, Optional.empty(), HOUR, NOW.plusSeconds(10))
+                .answering(SyncStatus.Writer.ANOTHER, Optional.of(set(1).plan()), HOUR, NOW.plusSeconds(20));
+
+        assertThat(status.expiringWithOurs())
+                .extracting(SyncStatus.Expiring::writer)
+                .containsExactly(SyncStatus.Writer.TRIMTAB, SyncStatus.Writer.ANOTHER);
     }
 
     @Test

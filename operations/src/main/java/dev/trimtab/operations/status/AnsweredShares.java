@@ -286,22 +286,14 @@ public record AnsweredShares(
         /** The oldest first. */
         static List<Replaced> of(SyncStatus provider, NameView name, RegionId region, Instant now) {
             List<Replaced> all = new ArrayList<>();
-            provider.expiring()
+            provider.expiringWithOurs()
                     .forEach(old -> cached(
                                     old.shares().map(plan -> plan.in(region)), old.ttl(), old.lastAnsweredAt(), now)
                             .ifPresent(all::add));
             if (provider.others().isPresent()) {
-                Instant replaced = provider.others().get().since();
-                provider.replaced()
-                        .filter(older -> provider.held().isPresent())
-                        .flatMap(older ->
-                                cached(Optional.of(older.shares(region)), older.ttl(), provider.acceptedAt(), now))
-                        .ifPresent(all::add);
-                provider.held()
-                        .or(provider::replaced)
-                        .flatMap(ours -> cached(Optional.of(ours.shares(region)), ours.ttl(), replaced, now))
-                        .ifPresent(all::add);
-            } else if (provider.replaced().isPresent()) {
+                return all;
+            }
+            if (provider.replaced().isPresent()) {
                 answered(provider, provider.replaced().get(), region, now).ifPresent(all::add);
             } else if (all.isEmpty() || unseenMove(provider, name)) {
                 beforeStart(provider, name, region, now).ifPresent(all::add);
