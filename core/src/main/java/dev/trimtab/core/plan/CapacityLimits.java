@@ -401,7 +401,7 @@ public final class CapacityLimits {
     }
 
     /** Whether the users of a target count for any limit, if only with their cache misses. */
-    boolean count(Target target) {
+    boolean countsForAny(Target target) {
         return sharedBy(target, target);
     }
 

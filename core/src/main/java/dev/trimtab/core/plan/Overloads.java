@@ -130,8 +130,7 @@ record Overloads(Situation situation, Goals goals, CapacityLimits limits, Capaci
         if (withoutWorse.equals(refused)) {
             return relieved;
         }
-        // No region sends users to an origin, errors or latency if other regions can end the overload with faultless
-        // edges.
+        // Origins and slow or failing edges get no users if faultless edges in other regions can end the overload.
         return byFaultlessEdges(withoutWorse, plan, recovered).orElse(relieved);
     }
 

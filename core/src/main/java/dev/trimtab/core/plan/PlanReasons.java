@@ -44,7 +44,7 @@ public final class PlanReasons {
                     .writablePin(region)
                     .map(pin -> pinned(situation, region, pin))
                     .orElseGet(() -> of(situation, region, shares, notes.getOrDefault(region, List.of())));
-            all.put(region, ofRegion.isEmpty() ? List.of(byWeight(situation, plan, region)) : ofRegion);
+            all.put(region, ofRegion.isEmpty() ? withoutFaults(situation, plan, region) : ofRegion);
         });
         return new Plan(plan.name(), plan.shares(), all);
     }
@@ -60,6 +60,16 @@ public final class PlanReasons {
                                         target.drained() && pin.shares().of(target.cdn()) > 0)
                                 .map(target ->
                                         "the drain of " + target + " has no effect until pin " + pin.id() + " ends"))
+                .toList();
+    }
+
+    /** The reasons of a region for which nothing was noted. */
+    private static List<String> withoutFaults(Situation situation, Plan plan, RegionId region) {
+        Stream<String> emptied = situation
+                .probed(region)
+                .filter(from -> from.standsIn() && from.shareIn(plan) < from.heldBp())
+                .map(from -> "users leave " + from + ", which has no weight");
+        return Stream.concat(Stream.of(byWeight(situation, plan, region)), emptied)
                 .toList();
     }
 

@@ -81,8 +81,7 @@ record ReturnSteps(Situation situation, CapacityLimits limits, Goals goals, BiCo
                 .filter(region -> !step.in(region).equals(base.in(region))
                         && !situation.probed(region).allMatch(Target::in)
                         && growing.stream().noneMatch(to -> to.region().equals(region)))
-                .forEach(region -> notes.accept(
-                        region, "users follow weights and capacities, together with a return in another region"));
+                .forEach(region -> notes.accept(region, "shares are adjusted to a return in another region"));
     }
 
     /** An overloaded CDN gets no users back. One in its reserve does if others leave it, or if the goal needs the reserve. */
@@ -270,7 +269,7 @@ record ReturnSteps(Situation situation, CapacityLimits limits, Goals goals, BiCo
 
     /**
      * Whether a step takes room that users of failing targets wait for, without letting clearly more of them leave. The first percent for a
-     * better cache may: the origin gets room only that way.
+     * better cache does not count at an origin: once that cache is warm, it frees room there.
      */
     private boolean takesAwaitedRoom(Plan base, Plan step) {
         Goals.Stuck now = goals.stuck(base);

@@ -107,7 +107,7 @@ record ScarceRoom(Situation situation, Allocation allocation) {
         }
         List<Users> sorted = all.stream()
                 .map(users -> users.preferring(
-                        to -> users.to().best().contains(to) && to.faultlessEdgeInUse() && !limits.count(to)))
+                        to -> users.to().best().contains(to) && to.faultlessEdgeInUse() && !limits.countsForAny(to)))
                 .toList();
         return !sorted.equals(all) && withoutFaultlessEdgeBp(sorted) <= withoutFaultlessEdgeBp(all) - Goals.MORE_BP
                 ? sorted

@@ -597,7 +597,7 @@ class ExpectedReasonsTest {
                 .filteredOn(reason -> reason.startsWith("WRITE REBALANCE"))
                 .last()
                 .asString()
-                .contains("(configured weights, as far as capacities allow)");
+                .contains("(configured weights, as far as capacities allow; users leave o, which has no weight)");
     }
 
     @Test
@@ -614,6 +614,6 @@ class ExpectedReasonsTest {
                 .filteredOn(reason -> reason.startsWith("WRITE RETURN"))
                 .first()
                 .asString()
-                .contains("default: ", "together with a return in another region");
+                .contains("default: ", "adjusted to a return in another region");
     }
 }
